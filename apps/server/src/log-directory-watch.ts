@@ -1,6 +1,6 @@
 import { stat } from 'node:fs/promises';
 
-const lookEvery = 1_000;
+const checkIntervalMs = 1_000;
 
 /**
  * Calls back when somebody has removed the directory of the log while the node runs: Linux lets it go on writing to files that
@@ -8,7 +8,7 @@ const lookEvery = 1_000;
  */
 export function watchLogDirectory(directory: string, onRemoved: (message: string) => void): void {
   let wasMissing = false;
-  const look = async (): Promise<void> => {
+  const checkDirectory = async (): Promise<void> => {
     const isMissing = await stat(directory).then(
       () => false,
       ({ code }: NodeJS.ErrnoException) => code === 'ENOENT',
@@ -19,6 +19,6 @@ export function watchLogDirectory(directory: string, onRemoved: (message: string
     }
     wasMissing = isMissing;
   };
-  const watch = setInterval(() => void look(), lookEvery);
+  const watch = setInterval(() => void checkDirectory(), checkIntervalMs);
   watch.unref();
 }

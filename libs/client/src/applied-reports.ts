@@ -42,7 +42,7 @@ export class AppliedReports {
   }
 
   /** Schedules a report after a change was applied. */
-  tell(): void {
+  scheduleReport(): void {
     this.#isDue = true;
     if (!this.#isUnderWay) this.#schedule(soonMs * this.surroundings.random());
   }

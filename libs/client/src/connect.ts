@@ -72,7 +72,7 @@ class Session implements Upkeep {
     const applied = (this.#applied = new AppliedIndex(values, settings.saysApplied));
     const reports = new AppliedReports(settings, requests, nodes, apiKey, surroundings, applied);
     const stream = new ChangeStream(requests, apiKey, values, clock, keys, reports);
-    const onPoll = (): void => reports.tell();
+    const onPoll = (): void => reports.scheduleReport();
     // The cache file names the key that it was written with. It is written again at once, because a killed process cannot
     // do it later.
     const onNewKey = (): void => {
@@ -112,7 +112,7 @@ class Session implements Upkeep {
     if (!this.#applied.isSaid)
       throw new ConfigError('invalid-option', 'sayApplied: needs the option saysApplied of connect.');
     this.#applied.say(index);
-    this.#reports.tell();
+    this.#reports.scheduleReport();
   }
 
   async close(): Promise<void> {
@@ -127,7 +127,7 @@ class Session implements Upkeep {
     if (values.source === 'live') this.#cache?.save(values);
     values.onChange(() => {
       this.#cache?.save(values);
-      if (!this.#applied.isSaid) this.#reports.tell();
+      if (!this.#applied.isSaid) this.#reports.scheduleReport();
     });
     void this.#connection.run(this.#end.signal);
   }

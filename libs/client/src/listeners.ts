@@ -56,7 +56,7 @@ export class Listeners {
     return () => void this.#toAll.delete(listener);
   }
 
-  tell({ index, changes }: StoredChanges): void {
+  notify({ index, changes }: StoredChanges): void {
     if (changes.length === 0) return;
     // Values are parsed only if there is a listener.
     for (const change of changes) {

@@ -97,7 +97,7 @@ export class LiveValues {
 
   /** Replaces everything by a state whose index may be lower: it may come from another cluster. */
   replace(all: ProjectValues): void {
-    this.#tell(this.#replace(all));
+    this.#announceChanges(this.#replace(all));
   }
 
   /** Applies one log entry. */
@@ -106,7 +106,7 @@ export class LiveValues {
     if (!changes) return;
     this.changedAt = index;
     this.#source = 'live';
-    this.#tell(changes);
+    this.#announceChanges(changes);
   }
 
   /** Advances the index without changes. */
@@ -130,8 +130,8 @@ export class LiveValues {
     return changes;
   }
 
-  #tell(changes: StoredChanges): void {
-    this.listeners.tell(changes);
+  #announceChanges(changes: StoredChanges): void {
+    this.listeners.notify(changes);
     this.#onChange();
   }
 }

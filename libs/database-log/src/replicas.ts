@@ -155,7 +155,7 @@ export class Replicas {
 
   async #beatOnce(): Promise<void> {
     const session = this.#session;
-    if (session === undefined || session.lost) return this.#tell();
+    if (session === undefined || session.lost) return this.#announceLeadership();
     const { member, replica, appliedIndex } = this.parts;
     const { nodeId, apiAddress, version, clusterVersion } = replica;
     const sentAt = performance.now();
@@ -166,16 +166,16 @@ export class Replicas {
       this.#beatAt = sentAt;
       this.#holder = rows[0][0] ?? null;
       this.#term = Number(rows[0][1]);
-      this.#see(rows);
+      this.#updateOthers(rows);
       await this.#takeOver();
       await this.#forgetDead(session);
     } catch {
       // It is tried again with the next connection.
     }
-    this.#tell();
+    this.#announceLeadership();
   }
 
-  #see(rows: readonly Row[]): void {
+  #updateOthers(rows: readonly Row[]): void {
     const present = new Set<string>();
     for (const [, , member, nodeId, apiAddress, version, clusterVersion, appliedIndex, beats, isConnected] of rows) {
       if (typeof member !== 'string') continue;
@@ -239,7 +239,7 @@ export class Replicas {
     if (row === undefined) return false;
     this.#holder = member;
     this.#term = Number(row[0]);
-    this.#tell();
+    this.#announceLeadership();
     return true;
   }
 
@@ -248,7 +248,7 @@ export class Replicas {
     if (this.leads && dead.length > 0) await session.ask(forget, [textArray(dead)]);
   }
 
-  #tell(): void {
+  #announceLeadership(): void {
     const now = this.leadership;
     const { leads, leaderId, term } = this.#told;
     if (now.leads === leads && now.leaderId === leaderId && now.term === term) return;

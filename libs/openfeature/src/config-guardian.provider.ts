@@ -12,7 +12,7 @@ import { findChangedFlags } from './changed-flags';
 import type { FlagType } from './evaluation';
 import { evaluate, isStale } from './evaluation';
 
-const lookEveryMs = 1_000;
+const staleCheckIntervalMs = 1_000;
 /** The pause between attempts to start, each of which takes up to `waitMs`. */
 const pauseMs = 1_000;
 
@@ -100,13 +100,13 @@ export class ConfigGuardianProvider implements Provider {
       this.events.emit(ProviderEvents.ConfigurationChanged, { flagsChanged: changes.flatMap(findChangedFlags) }),
     );
     let wasStale = false;
-    const looking = setInterval(() => {
+    const staleCheck = setInterval(() => {
       const isNowStale = isStale(configs);
       if (isNowStale !== wasStale) this.events.emit(isNowStale ? ProviderEvents.Stale : ProviderEvents.Ready);
       wasStale = isNowStale;
-    }, lookEveryMs).unref();
+    }, staleCheckIntervalMs).unref();
     signal.addEventListener('abort', () => {
-      clearInterval(looking);
+      clearInterval(staleCheck);
       stopListening();
     });
   }

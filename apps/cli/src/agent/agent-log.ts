@@ -11,15 +11,15 @@ export class AgentLog {
 
   /** `more` are members for programs, which people do not need. */
   info(message: string, more: object = {}): void {
-    this.#tell('info', message, more);
+    this.#writeLine('info', message, more);
   }
 
   /** For what somebody may have to look after. */
   warn(message: string, more: object = {}): void {
-    this.#tell('warning', message, more);
+    this.#writeLine('warning', message, more);
   }
 
-  #tell(level: 'info' | 'warning', message: string, more: object): void {
+  #writeLine(level: 'info' | 'warning', message: string, more: object): void {
     const time = new Date().toISOString();
     const text = harmlessText(message.trim()).replaceAll('\n', '\\n');
     if (this.format === 'json') this.write(`${JSON.stringify({ time, level, message: text, ...more })}\n`);

@@ -192,12 +192,12 @@ class Agent {
       return held ? [{ key, content: parseStored(held.text) }] : [];
     });
     const { variables, nested, misnamed, long, clashes } = configVariables(configs);
-    const tell = (why: string, places: readonly string[]): void => {
+    const warnOfLeftOut = (why: string, places: readonly string[]): void => {
       if (places.length > 0) this.#log.warn(`Not among the variables, because ${why}: ${places.join(', ')}.`);
     };
-    tell('they are nested', nested);
-    tell('no variable can have such a name', misnamed);
-    tell('they are too long', long);
+    warnOfLeftOut('they are nested', nested);
+    warnOfLeftOut('no variable can have such a name', misnamed);
+    warnOfLeftOut('they are too long', long);
     for (const { name, first, other } of clashes)
       this.#log.warn(`${first} and ${other} both have ${name}: the variable has that of ${first}.`);
     return variables;

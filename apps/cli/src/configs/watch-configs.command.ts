@@ -60,7 +60,7 @@ class WatchedConfigs {
 
   handleEvent(event: string, data: string): void {
     if (event === 'resync') this.#begin((parseStored(data) as unknown as { items: readonly Seen[] }).items);
-    else for (const seen of [parseStored(data)].flat() as unknown as readonly Seen[]) this.#tell(seen);
+    else for (const seen of [parseStored(data)].flat() as unknown as readonly Seen[]) this.#printChange(seen);
   }
 
   /** The first event has the present configs. A later one of this kind replaces everything that was seen before. */
@@ -71,11 +71,11 @@ class WatchedConfigs {
       for (const key of this.keys) if (!now.has(key)) this.out.tell(`${this.project} has no config "${key}" yet.`);
       return this.out.tell(`Watching ${count(items.length, 'config')} of ${this.project}. Ctrl-C ends it.`);
     }
-    for (const seen of items) if (before.get(seen.key)?.version !== seen.version) this.#tell(seen);
-    for (const { key, version } of before.values()) if (!now.has(key)) this.#tell({ key, version });
+    for (const seen of items) if (before.get(seen.key)?.version !== seen.version) this.#printChange(seen);
+    for (const { key, version } of before.values()) if (!now.has(key)) this.#printChange({ key, version });
   }
 
-  #tell(seen: Seen): void {
+  #printChange(seen: Seen): void {
     const { key, version, content } = seen;
     const before = this.#held?.get(key)?.content;
     if (content === undefined) this.#held?.delete(key);

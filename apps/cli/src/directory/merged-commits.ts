@@ -78,11 +78,11 @@ export async function findUnpublished(
   return undefined;
 }
 
-type Asking = Pick<Context, 'api' | 'out' | 'target'>;
+type MergeContext = Pick<Context, 'api' | 'out' | 'target'>;
 
 /** Whether the same job has left this request before. A new one would lose its approvals. */
 export async function isAskedFor(
-  { out }: Asking,
+  { out }: MergeContext,
   merge: Merge | undefined,
   { at, until }: Agreement,
 ): Promise<boolean> {
@@ -95,7 +95,7 @@ export async function isAskedFor(
 }
 
 /** When a later merge leaves nothing to change, nobody may publish what an earlier one has asked for. */
-export async function withdrawEarlier({ api, out }: Asking, merge: Merge | undefined): Promise<void> {
+export async function withdrawEarlier({ api, out }: MergeContext, merge: Merge | undefined): Promise<void> {
   const { request } = merge?.earlier ?? {};
   if (!request || request.state === 'withdrawn') return;
   await api.change('POST', `/v1/requests/${request.id}/withdraw`, { note: 'A later merge leaves nothing to change.' });

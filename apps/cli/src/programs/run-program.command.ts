@@ -69,17 +69,17 @@ function variablesOf(
     stop('failed', `Too long for the environment of a program: ${long.join(', ')}. --mount FILE gives them as a file.`);
   if (long.length > 0) out.tell(`Only in the file, because they are too long for variables: ${long.join(', ')}.`);
   if (isMounted) return variables;
-  const tell = (why: string, places: readonly string[]): void => {
+  const reportLeftOut = (why: string, places: readonly string[]): void => {
     if (places.length > 0)
       out.tell(`Not in the environment, because ${why}: ${places.join(', ')}. --mount FILE gives them as a file.`);
   };
   // Whoever runs this has set the variables of secrets.
   const known = new Set(secrets.map(describePlaceOf));
-  tell(
+  reportLeftOut(
     'they are nested',
     nested.filter((place) => !known.has(place)),
   );
-  tell('no variable can have such a name', misnamed);
+  reportLeftOut('no variable can have such a name', misnamed);
   return variables;
 }
 

@@ -39,7 +39,7 @@ export interface RequestDraft extends About {
   readonly source?: string | undefined;
 }
 
-type Asking = Pick<Context, 'api' | 'out' | 'target'>;
+type ChangeRequestContext = Pick<Context, 'api' | 'out' | 'target'>;
 
 const longestTitle = 200;
 
@@ -48,7 +48,7 @@ const longestTitle = 200;
  * terminal. Resolves with undefined when nothing was changed yet.
  */
 export async function changeOrRequest<Made>(
-  context: Asking,
+  context: ChangeRequestContext,
   given: Agreement,
   wanted: () => RequestDraft | Promise<RequestDraft>,
   change: () => Promise<Made>,
@@ -86,7 +86,7 @@ export const approvalIn = (items: readonly { readonly errors?: readonly InputErr
 
 /** The same for one config. What is wrong with its content is a `Mistake`. */
 export function changeOneOrRequest<Made>(
-  context: Asking,
+  context: ChangeRequestContext,
   given: Agreement,
   { item, ...about }: About & { readonly item: () => ChangesetItem | Promise<ChangesetItem> },
   change: () => Promise<Made>,
@@ -112,7 +112,11 @@ export function changeOneOrRequest<Made>(
 
 const ofContent = '/items/0/content';
 
-async function leaveRequest({ api, out, target }: Asking, wanted: RequestDraft, times: Times): Promise<void> {
+async function leaveRequest(
+  { api, out, target }: ChangeRequestContext,
+  wanted: RequestDraft,
+  times: Times,
+): Promise<void> {
   const { timeZone, publishAt, until } = times;
   if (publishAt !== undefined) out.tell(`To be published on ${describeMoment(publishAt, timeZone)}.`);
   if (until !== undefined) out.tell(`To end on ${describeMoment(until, timeZone)}.`);

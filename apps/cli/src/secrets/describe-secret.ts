@@ -13,10 +13,14 @@ const mostNamed = 10;
 const listed = (keys: readonly string[]): string =>
   keys.slice(0, mostNamed).join(', ') + (keys.length > mostNamed ? ` and ${keys.length - mostNamed} more` : '');
 
-type Telling = Pick<Context, 'api' | 'out' | 'target'>;
+type SecretContext = Pick<Context, 'api' | 'out' | 'target'>;
 
 /** Who gets the new value, or how a config comes to refer to the secret. */
-export async function tellWhoGetsIt({ api, out, target }: Telling, project: Project, secret: Secret): Promise<void> {
+export async function tellWhoGetsIt(
+  { api, out, target }: SecretContext,
+  project: Project,
+  secret: Secret,
+): Promise<void> {
   const { name, usedBy } = secret;
   const [first] = usedBy;
   if (first === undefined) {
@@ -34,7 +38,7 @@ export async function tellWhoGetsIt({ api, out, target }: Telling, project: Proj
 }
 
 /** Configs that name the secret and get no value, with the commands that publish them again. */
-export async function tellNamed({ api, out, target }: Telling, project: Project, secret: Secret): Promise<void> {
+export async function tellNamed({ api, out, target }: SecretContext, project: Project, secret: Secret): Promise<void> {
   const { name, namedBy } = secret;
   for (const key of namedBy.slice(0, mostNamed)) {
     const { content } = await requireConfig(api, project, key);

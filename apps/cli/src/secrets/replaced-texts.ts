@@ -7,12 +7,12 @@ import type { StoredConfig } from '../configs/stored-config';
 import type { Project } from '../projects/find-project';
 import { describePlaceOf, secretsOf, usedSecrets } from './secrets';
 
-type Asking = Pick<Context, 'api' | 'target'>;
+type ApiContext = Pick<Context, 'api' | 'target'>;
 type Held = Pick<StoredConfig, 'key' | 'content'>;
 
 /** Stops where a text would take the place of a secret: whoever types a new password there means the secret. */
 export async function requireKeptSecrets(
-  { api, target }: Asking,
+  { api, target }: ApiContext,
   project: Project,
   held: Held,
   next: JsonValue,

@@ -80,7 +80,7 @@ class Login {
       if (news !== this.#news) return;
       if (answer.user && localStorage.getItem(leavingName) !== null) {
         localStorage.removeItem(leavingName);
-        this.#tell(answer.user);
+        this.#notifyOtherTabs(answer.user);
       }
       this.#applySession(answer);
     } catch (error) {
@@ -92,7 +92,7 @@ class Login {
 
   async begin(email: string, password: string): Promise<void> {
     const answer = await this.#ask('POST', { email, password });
-    this.#tell(answer.user);
+    this.#notifyOtherTabs(answer.user);
     this.#applySession(answer);
   }
 
@@ -107,7 +107,7 @@ class Login {
 
   async end(): Promise<void> {
     await this.#ask('DELETE');
-    this.#tell(null);
+    this.#notifyOtherTabs(null);
     this.#forget();
   }
 
@@ -118,7 +118,7 @@ class Login {
     location.assign(consoleUrl);
   }
 
-  #tell(news: News): void {
+  #notifyOtherTabs(news: News): void {
     this.#otherTabs.postMessage(news && { id: news.id });
   }
 

@@ -1,13 +1,13 @@
 import { queryOptions } from '@tanstack/react-query';
 import { api, dataOf } from './client';
 
-type Tell = (name: string | null) => void;
+type ResolveName = (name: string | null) => void;
 
 /** Who is asked for next. A list names many people at once, so that they are asked for together. */
-let asked = new Map<string, Tell[]>();
+let asked = new Map<string, ResolveName[]>();
 const atOnce = 100;
 
-async function answer(all: ReadonlyMap<string, readonly Tell[]>): Promise<void> {
+async function answer(all: ReadonlyMap<string, readonly ResolveName[]>): Promise<void> {
   const ids = [...all.keys()];
   for (let from = 0; from < ids.length; from += atOnce) {
     const some = ids.slice(from, from + atOnce);
@@ -16,7 +16,7 @@ async function answer(all: ReadonlyMap<string, readonly Tell[]>): Promise<void> 
       () => undefined,
     );
     const names = new Map(found?.items.map(({ id, name }) => [id, name]));
-    for (const id of some) for (const tell of all.get(id) ?? []) tell(names.get(id) ?? null);
+    for (const id of some) for (const resolveName of all.get(id) ?? []) resolveName(names.get(id) ?? null);
   }
 }
 

@@ -3,7 +3,7 @@ import { Problem } from './problem';
 const patienceMs = 60_000;
 
 /** An Idempotency-Key: the node executes a change with the same key only once. */
-export const aKey = (): string => crypto.randomUUID();
+export const createIdempotencyKey = (): string => crypto.randomUUID();
 
 const wait = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
@@ -15,7 +15,7 @@ export async function persistently<Result>(
   write: (headers: { readonly 'Idempotency-Key': string }) => Promise<Result>,
   onWaiting: (why: string) => void = () => undefined,
 ): Promise<Result> {
-  const headers = { 'Idempotency-Key': aKey() };
+  const headers = { 'Idempotency-Key': createIdempotencyKey() };
   const until = Date.now() + patienceMs;
   for (;;) {
     try {

@@ -35,14 +35,14 @@ export function keepDraft(draft: Draft): boolean {
     sessionStorage.removeItem(nameOf(draft));
     return false;
   } finally {
-    tell();
+    announceChange();
   }
 }
 
 export function dropDraft(place: Place): void {
   if (sessionStorage.getItem(nameOf(place)) === null) return;
   sessionStorage.removeItem(nameOf(place));
-  tell();
+  announceChange();
 }
 
 export function draftOf(place: Place): Draft | undefined {
@@ -83,7 +83,7 @@ function subscribe(listener: () => void): () => void {
   return () => listeners.delete(listener);
 }
 
-function tell(): void {
+function announceChange(): void {
   kept = undefined;
   for (const listener of listeners) listener();
 }

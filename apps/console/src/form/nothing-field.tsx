@@ -10,7 +10,7 @@ import { kindsBesideNothing } from './value-kinds';
 export function NothingField(props: KindOfFieldProps) {
   const { path, allRules } = props;
   const { edit, isReadOnly, added } = useForm();
-  const give = (first: string): void => {
+  const setFirstValue = (first: string): void => {
     added.pointer = pointerOf(path);
     edit((text) => setValue(text, path, first));
   };
@@ -21,7 +21,7 @@ export function NothingField(props: KindOfFieldProps) {
         <>
           <input {...attributes} readOnly value="no value" className="nothing" />
           {kinds.length > 0 && !isReadOnly && (
-            <KindChoice kinds={() => kinds} onChoose={give}>
+            <KindChoice kinds={() => kinds} onChoose={setFirstValue}>
               Give it a value
             </KindChoice>
           )}

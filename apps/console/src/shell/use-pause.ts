@@ -10,11 +10,11 @@ export function usePause(isAwaited: boolean): boolean {
   const [isPaused, setIsPaused] = useState(false);
   useEffect(() => {
     if (!isAwaited) return undefined;
-    const tell = (): void => setIsPaused(true);
-    let timer = setTimeout(tell, pauseMs);
+    const markPaused = (): void => setIsPaused(true);
+    let timer = setTimeout(markPaused, pauseMs);
     const waitAgain = (): void => {
       clearTimeout(timer);
-      timer = setTimeout(tell, pauseMs);
+      timer = setTimeout(markPaused, pauseMs);
     };
     addEventListener('keydown', waitAgain, { capture: true });
     return () => {

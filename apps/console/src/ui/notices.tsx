@@ -23,7 +23,7 @@ const most = 4;
 const notices = new Subject<readonly Notice[]>([]);
 let lastId = 0;
 
-const tell = (notice: Omit<Notice, 'id'>): void =>
+const showNotice = (notice: Omit<Notice, 'id'>): void =>
   notices.set([...notices.get(), { id: ++lastId, ...notice }].slice(-most));
 const close = (id: number): void => notices.set(notices.get().filter((notice) => notice.id !== id));
 
@@ -32,10 +32,10 @@ const close = (id: number): void => notices.set(notices.get().filter((notice) =>
  * longer needed.
  */
 export const tellDone = (message: ReactNode, action?: Action, staysMs = 5_000): void =>
-  tell({ isTrouble: false, message, action, ...(!action && { staysMs }) });
+  showNotice({ isTrouble: false, message, action, ...(!action && { staysMs }) });
 
 export const tellTrouble = (error: unknown, action?: Action): void =>
-  tell({ isTrouble: true, message: messageOf(error), action, ...(!action && { staysMs: 12_000 }) });
+  showNotice({ isTrouble: true, message: messageOf(error), action, ...(!action && { staysMs: 12_000 }) });
 
 /** Messages in a corner of the page. */
 export const Notices = () => (

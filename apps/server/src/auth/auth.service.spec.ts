@@ -42,7 +42,7 @@ async function aService({ authRules = 'standard', members = 1, rateLimitAdmin }:
   });
   const accessTokens = new AccessTokens(new JwtService({}), secrets, { accessTokenTtlMs: 60_000 });
   const told: SecurityNotice[] = [];
-  const notices = { tell: (notice: SecurityNotice) => void told.push(notice) } as SecurityNotices;
+  const notices = { send: (notice: SecurityNotice) => void told.push(notice) } as SecurityNotices;
   const service = new AuthService(
     consensus,
     new CredentialCheck(consensus, new FailureLimits(), new PasswordWork({ passwordPeppers: null })),

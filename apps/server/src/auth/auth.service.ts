@@ -76,7 +76,7 @@ export class AuthService {
     const { passwordLogin, oidcName } = this.environment;
     if (passwordLogin === 'everybody') return;
     if (!user.isAdmin) reject('forbidden', `Passwords are for administrators here: sign in with ${oidcName}.`);
-    this.notices.tell({ kind: 'password-used', userId: user.id, email: user.email, actorId: user.id, requestId });
+    this.notices.send({ kind: 'password-used', userId: user.id, email: user.email, actorId: user.id, requestId });
   }
 
   /** The answer for a login that another command has begun. `isBound`: for a browser, whose tokens end with the login. */
@@ -149,7 +149,7 @@ export class AuthService {
     const email = this.consensus.state.of(users).get(userId)?.email;
     // The token was used twice, perhaps by its owner and a thief.
     if (email !== undefined)
-      this.notices.tell({ kind: 'refresh-token-reused', userId, email, actorId: null, requestId });
+      this.notices.send({ kind: 'refresh-token-reused', userId, email, actorId: null, requestId });
     return reject('token-reused');
   }
 

@@ -10,7 +10,7 @@ import type { WantedChange } from './wanted-change';
 export async function forEachItem<Given>(
   items: readonly WantedChange[],
   { deadline }: RequestContext,
-  give: (item: WantedChange, place: number) => Given | Promise<Given>,
+  resultOf: (item: WantedChange, place: number) => Given | Promise<Given>,
 ): Promise<readonly Given[]> {
   const given: Given[] = [];
   const refused: RefusedItem[] = [];
@@ -18,7 +18,7 @@ export async function forEachItem<Given>(
   for (const [place, item] of items.entries()) {
     if (deadline.isOver) reject('timeout');
     try {
-      given.push(await give(item, place));
+      given.push(await resultOf(item, place));
     } catch (error) {
       refused.push({ place, refusal: refusalIn(error) });
     }

@@ -21,7 +21,7 @@ import { PeerDirectory } from './peer-directory';
 import { SharedReplicas } from './shared-replicas';
 import { WaitingNodes } from './waiting-nodes';
 
-const lookEveryMs = 25;
+const pollIntervalMs = 25;
 const askLeaderMs = 1_000;
 const whole = { level: 'linearizable' } as const;
 
@@ -174,12 +174,12 @@ export class ClusterChanges {
     for (;;) {
       const status = this.consensus.status();
       if (status.configuration.outgoing.length === 0 && isSo(status)) return this.view.read(whole);
-      if (deadline.remainingMs <= lookEveryMs)
+      if (deadline.remainingMs <= pollIntervalMs)
         reject('outcome-unknown', {
           detail: `It was decided, but it is not so yet that ${what}.`,
           retryAfterSeconds: 1,
         });
-      await delay(lookEveryMs);
+      await delay(pollIntervalMs);
     }
   }
 }

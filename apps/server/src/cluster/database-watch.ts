@@ -78,7 +78,7 @@ export class DatabaseWatch implements OnModuleInit, OnApplicationBootstrap, OnMo
 
   async #checkAndSchedule(): Promise<void> {
     try {
-      await this.#tell();
+      await this.#logStallChange();
       if (this.#isDue()) await this.#handOver();
     } finally {
       this.#schedule();
@@ -86,7 +86,7 @@ export class DatabaseWatch implements OnModuleInit, OnApplicationBootstrap, OnMo
   }
 
   /** Logs when the database stops accepting writes, when more is known of the reason, and when it is back. */
-  async #tell(): Promise<void> {
+  async #logStallChange(): Promise<void> {
     const now = await this.#findStall();
     if (now === this.#logged) return;
     this.#logged = now;

@@ -37,7 +37,7 @@ export class PeerDirectory implements OnModuleInit, OnApplicationBootstrap, OnMo
   ) {}
 
   onModuleInit(): void {
-    this.events.on(memberChanged, () => this.#tell());
+    this.events.on(memberChanged, () => this.#setTransportPeers());
     this.network.onPeer((peer) => this.#noteHandshake(peer));
   }
 
@@ -88,23 +88,23 @@ export class PeerDirectory implements OnModuleInit, OnApplicationBootstrap, OnMo
   /** This node is no member any more: it calls nobody. */
   leave(): void {
     this.#hasLeft = true;
-    this.#tell();
+    this.#setTransportPeers();
   }
 
   #noteHandshake(peer: PeerIdentity): void {
     const { clusterId, nodeId } = this.network.identity;
     if (clusterId === null || peer.clusterId !== clusterId || peer.nodeId === nodeId) return;
     this.#seen.set(peer.nodeId, peer);
-    this.#tell();
+    this.#setTransportPeers();
   }
 
   #checkLeader(): void {
     const hasLeader = this.node.isStarted && this.consensus.status().leaderId !== null;
     this.#leaderlessMs = hasLeader ? 0 : this.#leaderlessMs + intervalMs;
-    this.#tell();
+    this.#setTransportPeers();
   }
 
-  #tell(): void {
+  #setTransportPeers(): void {
     if (!this.node.isStarted || !this.network.transport) return;
     this.network.transport.setPeers(this.#hasLeft ? new Map<string, string>() : this.#addresses());
     this.network.transport.setRemovedPeers(new Set(removedPeers(this.#gatherKnown())));

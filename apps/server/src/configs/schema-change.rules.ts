@@ -46,21 +46,21 @@ export function requireNoConfigs(state: StateView, schemaId: string): void {
  */
 export function requireUnused(state: StateView, schemaId: string, caller: Caller): void {
   const roleIn = roleFinder(state, caller);
-  const tell = ({ projectId, key }: ConfigEntity): string => {
+  const nameConfig = ({ projectId, key }: ConfigEntity): string => {
     const { projectName, parentName } = namedPlaceOf(state, projectId);
     return `${key} in ${parentName === undefined ? '' : `${parentName}/`}${projectName}`;
   };
-  refuseUse(state, schemaId, tell, ({ projectId }) => roleIn(projectId) !== null);
+  refuseUse(state, schemaId, nameConfig, ({ projectId }) => roleIn(projectId) !== null);
 }
 
 function refuseUse(
   state: StateView,
   schemaId: string,
-  tell: (config: ConfigEntity) => string,
+  nameConfig: (config: ConfigEntity) => string,
   isVisible: (config: ConfigEntity) => boolean = () => true,
 ): void {
   const using = [...state.of(configs).list('bySchema', [schemaId])];
-  if (using.length > 0) reject('schema-in-use', describeUse(using.filter(isVisible), using.length, tell));
+  if (using.length > 0) reject('schema-in-use', describeUse(using.filter(isVisible), using.length, nameConfig));
   const [hidden] = state.withDeleted(configs).list('bySchema', [schemaId]);
   const deleted = hidden && findDeletedProject(state, hidden.projectId);
   if (!deleted) return;
@@ -71,8 +71,12 @@ function refuseUse(
   reject('schema-in-use', `Configs of ${project} use it. That can be brought back until ${until}.`);
 }
 
-function describeUse(visible: readonly ConfigEntity[], count: number, tell: (config: ConfigEntity) => string): string {
-  const names = listNames(visible.slice(0, mostListed).map(tell), visible.length);
+function describeUse(
+  visible: readonly ConfigEntity[],
+  count: number,
+  nameConfig: (config: ConfigEntity) => string,
+): string {
+  const names = listNames(visible.slice(0, mostListed).map(nameConfig), visible.length);
   const others = count - visible.length;
   if (others === 0) return `Configs use it: ${names}.`;
   const unseen = `${others} in projects that you do not see`;

@@ -25,7 +25,7 @@ export function observedRound<T>(observed: Pick<NodeObservation, 'onBarrier'>, r
 
 function tellOf(observed: Pick<NodeObservation, 'onBarrier'>, level: ReadLevel, passed: Promise<unknown>): void {
   const startedAt = performance.now();
-  const tell = (outcome: 'passed' | 'refused') => (): void =>
+  const recordOutcome = (outcome: 'passed' | 'refused') => (): void =>
     observed.onBarrier(level, outcome, (performance.now() - startedAt) / 1000);
-  passed.then(tell('passed'), tell('refused'));
+  passed.then(recordOutcome('passed'), recordOutcome('refused'));
 }

@@ -65,7 +65,8 @@ export class PoolShare {
   #connect(connect: OpenPool['connect'], deadline: number, callback: OnClient): void {
     connect((error, client, release) => {
       if (client) return callback(undefined, client, this.#trimming(release));
-      if (isBusy(error)) this.#tell(`all ${this.#pool.totalCount} connections to PostgreSQL were busy for too long`);
+      if (isBusy(error))
+        this.#warnOfShortage(`all ${this.#pool.totalCount} connections to PostgreSQL were busy for too long`);
       if (!isRefused(error)) return callback(error, undefined, release);
       this.#shrink(error as Error);
       if (performance.now() >= deadline) return callback(error, undefined, release);
@@ -87,10 +88,12 @@ export class PoolShare {
     this.#refusedAt = performance.now();
     clearTimeout(this.#growing);
     this.#growing = setTimeout(() => this.#grow(), smallerMs).unref();
-    this.#tell(`PostgreSQL has no further connection for this node (${error.message}), so queries of history wait`);
+    this.#warnOfShortage(
+      `PostgreSQL has no further connection for this node (${error.message}), so queries of history wait`,
+    );
   }
 
-  #tell(what: string): void {
+  #warnOfShortage(what: string): void {
     if (performance.now() - this.#toldAt < toldEveryMs) return;
     this.#toldAt = performance.now();
     this.warn(

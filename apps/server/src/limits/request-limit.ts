@@ -82,7 +82,7 @@ export class RequestLimit {
       if (waiting) waiting.push(resolve);
       else this.#waiting.set(key, [resolve]);
       this.#untold.add(key);
-      this.#tellSoon();
+      this.#sendCountsSoon();
     });
   }
 
@@ -96,7 +96,7 @@ export class RequestLimit {
     const used = window.shared + window.telling + window.untold;
     if (used >= limit) return this.#allowance(false, window);
     window.untold += 1;
-    if (shared) this.#tellLater(key, window);
+    if (shared) this.#sendCountsLater(key, window);
     return this.#allowance(true, window);
   }
 
@@ -116,27 +116,27 @@ export class RequestLimit {
     return window;
   }
 
-  #tellLater(key: string, { untold }: Window): void {
+  #sendCountsLater(key: string, { untold }: Window): void {
     this.#untold.add(key);
     // Half a slice early, so that the answer usually arrives before a request has to wait.
-    if (2 * untold >= this.#slice) this.#tellSoon();
-    this.#timer ??= setTimeout(() => void this.#tell(), tellAfterMs).unref();
+    if (2 * untold >= this.#slice) this.#sendCountsSoon();
+    this.#timer ??= setTimeout(() => void this.#sendCounts(), tellAfterMs).unref();
   }
 
-  #tellSoon(): void {
+  #sendCountsSoon(): void {
     if (this.#isTurnAhead || this.#telling) return;
     this.#isTurnAhead = true;
-    setImmediate(() => void this.#tell());
+    setImmediate(() => void this.#sendCounts());
   }
 
   /** Never rejects. Counts that could not be sent are kept for the next time. */
-  #tell(): Promise<void> {
+  #sendCounts(): Promise<void> {
     this.#isTurnAhead = false;
-    this.#telling ??= this.#tellNow().finally(() => {
+    this.#telling ??= this.#sendCountsNow().finally(() => {
       this.#telling = undefined;
       clearTimeout(this.#timer);
-      this.#timer = this.#untold.size > 0 ? setTimeout(() => void this.#tell(), tellAfterMs).unref() : undefined;
-      if (this.#isAwaited) this.#tellSoon();
+      this.#timer = this.#untold.size > 0 ? setTimeout(() => void this.#sendCounts(), tellAfterMs).unref() : undefined;
+      if (this.#isAwaited) this.#sendCountsSoon();
     });
     return this.#telling;
   }
@@ -148,7 +148,7 @@ export class RequestLimit {
     return [...this.#untold].some((key) => 2 * (this.#windows.peek(key)?.untold ?? 0) >= this.#slice);
   }
 
-  async #tellNow(): Promise<void> {
+  async #sendCountsNow(): Promise<void> {
     const told = this.#toTell();
     if (told.length === 0) return;
     const counts = new Map(

@@ -16,7 +16,7 @@ import { MirrorStore } from './mirror-store';
 
 const tickMs = 500;
 /** How often an unchanged mirror is checked. */
-const lookEveryMs = 5_000;
+const checkIntervalMs = 5_000;
 /** With more pending changes than this, reading the state again is cheaper than keeping them. */
 const mostPending = 10_000;
 
@@ -38,7 +38,7 @@ export class Mirror implements OnApplicationBootstrap, OnModuleDestroy {
   #generation = '';
   #index = 0;
   #wholeAt = performance.now();
-  #lookedAt = 0;
+  #checkedAt = 0;
   #written = 0;
   #rebuilds = 0;
   #foreign: string | null = null;
@@ -217,9 +217,9 @@ export class Mirror implements OnApplicationBootstrap, OnModuleDestroy {
   async #confirmCompleteness(store: MirrorStore): Promise<void> {
     const now = performance.now();
     const index = this.node.applied.value;
-    if (now - this.#lookedAt > lookEveryMs) {
+    if (now - this.#checkedAt > checkIntervalMs) {
       await store.advance(this.#generation, index, this.#isHeard);
-      this.#lookedAt = now;
+      this.#checkedAt = now;
     }
     if (this.#pending.size > 0) return;
     this.#index = index;

@@ -47,7 +47,7 @@ export class RedisConnections implements OnApplicationBootstrap, OnModuleDestroy
     };
     this.limits = open(forLimits);
     if (redisMirror) this.mirror = open(forMirror);
-    for (const connection of this.all) connection.onChange(() => this.#tell());
+    for (const connection of this.all) connection.onChange(() => this.#logAvailability());
   }
 
   get all(): readonly RedisConnection[] {
@@ -70,7 +70,7 @@ export class RedisConnections implements OnApplicationBootstrap, OnModuleDestroy
     for (const connection of this.all) connection.end();
   }
 
-  #tell(): void {
+  #logAvailability(): void {
     if (this.#isStopped) return;
     if (!this.#isAwayTold && this.all.some(({ isAway }) => isAway)) {
       this.#isAwayTold = true;

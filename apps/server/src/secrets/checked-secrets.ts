@@ -48,10 +48,14 @@ export class CheckedSecrets {
    * The verdict on a content that nobody stores. Whoever may only read can ask for it, so no value is looked at: in the place of a
    * secret every text is right.
    */
-  async verdict(projectId: string, content: string, judge: (content: JsonText) => Promise<Verdict>): Promise<Verdict> {
+  async verdict(
+    projectId: string,
+    content: string,
+    validate: (content: JsonText) => Promise<Verdict>,
+  ): Promise<Verdict> {
     const { state } = this.consensus;
-    if (!mayRefer(content) || !knowsSecrets(state, projectId)) return judge(new JsonText(content));
-    const { errors } = await judge(new JsonText(withValues(content, () => 'a secret')));
+    if (!mayRefer(content) || !knowsSecrets(state, projectId)) return validate(new JsonText(content));
+    const { errors } = await validate(new JsonText(withValues(content, () => 'a secret')));
     const places = new Set(placesOfSecrets(content).map(toldPointer));
     const missing = secretsIn(content).filter((name) => !secretOf(state, projectId, name));
     const all = [...errorsOfMissing(content, missing), ...errors.filter(({ pointer }) => !places.has(pointer))];

@@ -61,13 +61,13 @@ export class MetricsPush implements OnApplicationBootstrap, OnApplicationShutdow
         await answer.body?.cancel();
         if (!answer.ok) throw new Error(`status ${answer.status}`);
       });
-      this.#tell(undefined);
+      this.#logAvailability(undefined);
     } catch (error) {
-      this.#tell(error instanceof Error ? error.message : 'unknown');
+      this.#logAvailability(error instanceof Error ? error.message : 'unknown');
     }
   }
 
-  #tell(failure: string | undefined): void {
+  #logAvailability(failure: string | undefined): void {
     const isAway = failure !== undefined;
     if (isAway && !this.#isAway) this.logger.warn(`metrics cannot be sent over OTLP: ${failure}`);
     if (!isAway && this.#isAway) this.logger.info('metrics are sent over OTLP again');

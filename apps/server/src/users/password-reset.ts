@@ -96,7 +96,7 @@ export class PasswordReset implements OnApplicationBootstrap, OnModuleDestroy {
     const { nodeId } = this.environment;
     await this.consensus.execute(resetPassword, { userId, passwordHash, nodeId }, context);
     const { actorId, requestId } = context;
-    this.notices.tell({ kind: 'password-changed', userId, email: user.email, actorId, requestId });
+    this.notices.send({ kind: 'password-changed', userId, email: user.email, actorId, requestId });
     return { email: user.email, isAdmin, generated: password === null ? chosen : null };
   }
 

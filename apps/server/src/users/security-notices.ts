@@ -38,7 +38,7 @@ export class SecurityNotices {
   }
 
   /** Does not wait: the change is made whether the user can be informed or not. */
-  tell(notice: SecurityNotice): void {
+  send(notice: SecurityNotice): void {
     const url = this.#url;
     if (url === null || !this.#circuit) return;
     const body = JSON.stringify({ ...notice, at: new Date().toISOString() });

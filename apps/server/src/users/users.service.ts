@@ -108,15 +108,15 @@ export class UsersService {
       this.consensus.execute(updateUser, payload, context),
     );
     if (before && !repeated) {
-      if (password !== undefined) this.#tell('password-changed', before, context);
-      if (before.email !== result.email) this.#tell('email-changed', before, context);
+      if (password !== undefined) this.#sendNotice('password-changed', before, context);
+      if (before.email !== result.email) this.#sendNotice('email-changed', before, context);
     }
     return result;
   }
 
-  #tell(kind: SecurityNotice['kind'], { id: userId, email }: UserEntity, context: RequestContext): void {
+  #sendNotice(kind: SecurityNotice['kind'], { id: userId, email }: UserEntity, context: RequestContext): void {
     const { actorId, requestId } = context;
-    this.notices.tell({ kind, userId, email, actorId, requestId });
+    this.notices.send({ kind, userId, email, actorId, requestId });
   }
 
   /** Rejects as the deletion would. */

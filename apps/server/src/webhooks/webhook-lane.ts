@@ -174,7 +174,7 @@ export class WebhookLane {
       const told = this.context.eventFor(event);
       if (told) {
         const { index, type } = told;
-        const delivery = this.#judge({ index, type, attempts: 0 }, await this.context.post(told));
+        const delivery = this.#recordAttempt({ index, type, attempts: 0 }, await this.context.post(told));
         if (isWaiting(delivery)) this.#repeated.set(index, delivery);
         else this.#delivered = [...this.#delivered, delivery].slice(-mostDelivered);
       }
@@ -193,7 +193,7 @@ export class WebhookLane {
       const event = await this.context.find(due).catch(() => undefined);
       // The database is away: the next round tries again.
       if (!event) break;
-      this.#repeated.set(due.index, this.#judge(due, await this.context.post(event)));
+      this.#repeated.set(due.index, this.#recordAttempt(due, await this.context.post(event)));
     }
     this.#busy.again = false;
   }
@@ -207,7 +207,7 @@ export class WebhookLane {
   }
 
   /** Evaluates the result of an attempt. */
-  #judge(
+  #recordAttempt(
     { index, type, attempts: before }: Pick<Delivery, 'index' | 'type' | 'attempts'>,
     { result, pauseMs, durationMs }: AttemptAnswer,
   ): Delivery {

@@ -10,7 +10,7 @@ import type { FirstLog, FormationPlan } from './formation-plan';
 import { firstLogOf, newPlan } from './formation-plan';
 
 /** What forming needs of the transport. */
-type Asking = Pick<Transport, 'request' | 'setPeers'>;
+type FormationTransport = Pick<Transport, 'request' | 'setPeers'>;
 
 const retryMs = 250;
 const requestTimeoutMs = 2_000;
@@ -43,7 +43,7 @@ export class Formation {
   }
 
   /** Resolves when this node may create its log. Call `finish` once the log exists. */
-  async run(transport: Asking, signal: AbortSignal): Promise<FirstLog> {
+  async run(transport: FormationTransport, signal: AbortSignal): Promise<FirstLog> {
     const { nodeId, peers } = this.options;
     transport.setPeers(new Map([...peers].filter(([id]) => id !== nodeId)));
     let told = '';
@@ -104,7 +104,7 @@ export class Formation {
     return { committed: this.committed?.clusterId === clusterId };
   }
 
-  private async attempt(transport: Asking): Promise<FormationPlan | undefined> {
+  private async attempt(transport: FormationTransport): Promise<FormationPlan | undefined> {
     const others = [...this.options.peers.keys()].filter((id) => id !== this.options.nodeId).sort();
     const statuses = await Promise.all(others.map((id) => this.ask<FormationStatus>(transport, id, 'status', {})));
     this.missing = others.filter((_, at) => statuses[at] === undefined);
@@ -131,7 +131,7 @@ export class Formation {
   }
 
   private async lead(
-    transport: Asking,
+    transport: FormationTransport,
     others: readonly string[],
     takeStartIndex: boolean,
   ): Promise<FormationPlan | undefined> {
@@ -145,7 +145,7 @@ export class Formation {
   }
 
   private async ask<Answer>(
-    transport: Asking,
+    transport: FormationTransport,
     nodeId: string,
     method: keyof typeof formationMethods,
     body: unknown,

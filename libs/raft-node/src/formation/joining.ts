@@ -15,7 +15,7 @@ export const joinMethod = 'cluster/join';
 export const waitingMethod = 'cluster/waiting';
 export const invitedMethod = 'cluster/invited';
 
-type Asking = Pick<Transport, 'requestAt'>;
+type JoinTransport = Pick<Transport, 'requestAt'>;
 
 const retryMs = 1_000;
 const requestTimeoutMs = 15_000;
@@ -60,7 +60,7 @@ export class Joining {
   }
 
   /** Resolves when this node may create its log, empty and without members. Call `finish` once the log exists. */
-  async run(transport: Asking, signal: AbortSignal): Promise<FirstLog> {
+  async run(transport: JoinTransport, signal: AbortSignal): Promise<FirstLog> {
     const { nodeId, raftAddress, apiAddress, role } = this.options;
     const { incarnation } = this.readKept();
     let told = '';
@@ -104,7 +104,7 @@ export class Joining {
     return kept;
   }
 
-  private async ask(transport: Asking, request: JoinRequest): Promise<{ clusterId?: string; reason: string }> {
+  private async ask(transport: JoinTransport, request: JoinRequest): Promise<{ clusterId?: string; reason: string }> {
     const reasons: string[] = [];
     for (const address of await this.addresses(reasons)) {
       try {

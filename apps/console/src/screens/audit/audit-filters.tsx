@@ -143,8 +143,8 @@ interface NamedProps extends ValueProps {
 function Named({ text, setText, known, value, onChange, ...props }: NamedProps) {
   const id = useId();
   const isComplete = text === '' || known.includes(text);
-  const tell = (): void => void (text !== value && onChange(text));
-  useEffect(() => void (isComplete && tell()), [text, isComplete]);
+  const applyFilter = (): void => void (text !== value && onChange(text));
+  useEffect(() => void (isComplete && applyFilter()), [text, isComplete]);
   return (
     <TextInput
       {...props}
@@ -153,8 +153,8 @@ function Named({ text, setText, known, value, onChange, ...props }: NamedProps) 
       autoComplete="off"
       value={text}
       onChange={(event) => setText(event.currentTarget.value)}
-      onBlur={tell}
-      onKeyDown={({ key }) => key === 'Enter' && tell()}
+      onBlur={applyFilter}
+      onKeyDown={({ key }) => key === 'Enter' && applyFilter()}
       inputContainer={(input) => (
         <>
           {input}

@@ -40,7 +40,7 @@ function useLastChanges(projectIds: readonly string[]): ReadonlyMap<string, Last
 /** A system administrator has the same rights in all projects, with or without a role. */
 const hasRoles = (found: readonly Shapes['ProjectDto'][]): boolean => found.some(({ myRole }) => myRole !== null);
 
-const tell = (change: LastChange | undefined) =>
+const describeLastChange = (change: LastChange | undefined) =>
   change && (
     <>
       <When time={change.createdAt} />
@@ -119,7 +119,7 @@ export function ProjectsScreen() {
                         {myRole ?? 'administrator'}
                       </td>
                     )}
-                    <td data-label="Last change">{tell(last.get(id))}</td>
+                    <td data-label="Last change">{describeLastChange(last.get(id))}</td>
                   </tr>
                 ))}
               </tbody>

@@ -175,32 +175,32 @@ export class WorkerPool<Request, Reply> {
   private beginPhase(seat: Seat<Request, Reply>, job: Job<Request, Reply>, phase: number): void {
     seat.phase = phase;
     seat.phaseFrom = seat.clock?.computedMs ?? 0;
-    this.judgeAfter(seat, job, Math.min(job.limitsMs[phase] ?? 0, this.wallLeftMs(seat)));
+    this.enforceLimitsAfter(seat, job, Math.min(job.limitsMs[phase] ?? 0, this.wallLeftMs(seat)));
   }
 
   private wallLeftMs({ startedAt }: Seat<Request, Reply>): number {
     return this.options.wallLimitMs - (performance.now() - startedAt);
   }
 
-  private judgeAfter(seat: Seat<Request, Reply>, job: Job<Request, Reply>, delayMs: number): void {
+  private enforceLimitsAfter(seat: Seat<Request, Reply>, job: Job<Request, Reply>, delayMs: number): void {
     clearTimeout(seat.timer);
     // If the main thread was busy, the answer may have arrived already, so it is handled first.
     seat.timer = setTimeout(() => {
       const { phase } = seat;
       setImmediate(() => {
-        if (seat.job === job && seat.phase === phase) this.judge(seat, job);
+        if (seat.job === job && seat.phase === phase) this.enforceLimits(seat, job);
       });
     }, delayMs);
   }
 
-  private judge(seat: Seat<Request, Reply>, job: Job<Request, Reply>): void {
+  private enforceLimits(seat: Seat<Request, Reply>, job: Job<Request, Reply>): void {
     const { wallLimitMs } = this.options;
     const limitMs = job.limitsMs[seat.phase] ?? 0;
     const leftMs = limitMs - ((seat.clock?.computedMs ?? 0) - seat.phaseFrom);
     const wallLeftMs = this.wallLeftMs(seat);
     if (leftMs <= 0) this.cutOff(seat, `it needed more than ${limitMs} ms of computing`);
     else if (wallLeftMs <= 0) this.end(seat, new JobStarved(`The machine is busy: ${wallLimitMs} ms were not enough.`));
-    else this.judgeAfter(seat, job, Math.max(shortestWaitMs, Math.min(leftMs, wallLeftMs)));
+    else this.enforceLimitsAfter(seat, job, Math.max(shortestWaitMs, Math.min(leftMs, wallLeftMs)));
   }
 
   private cutOff(seat: Seat<Request, Reply>, reason: string): void {

@@ -35,9 +35,9 @@ interface Step {
 
 /** Batches grow for a shorter time than elsewhere, because readers of history on other replicas wait for them. */
 const gatherMs = 50;
-const lookEveryMs = 1_000;
+const pollIntervalMs = 1_000;
 /** The interval while somebody waits for the tables. */
-const lookSoonMs = 20;
+const awaitedPollIntervalMs = 20;
 const retryMs = 100;
 
 /**
@@ -178,7 +178,7 @@ export class LeasedPersister {
   async #follow(): Promise<void> {
     const session = await this.#connect();
     this.#updatePosition(await readCoveredIndex(session), true);
-    await this.#alarm.sleep(this.#flushed.size > 0 ? lookSoonMs : lookEveryMs);
+    await this.#alarm.sleep(this.#flushed.size > 0 ? awaitedPollIntervalMs : pollIntervalMs);
   }
 
   /** Resolves when this replica has lost the lease, or another one has written. */
@@ -209,7 +209,7 @@ export class LeasedPersister {
     this.#cutWriter = end;
     this.#givenIndex = index;
     for (const step of this.#steps) this.#queueStep(step);
-    while (!failure && !this.#isStopped && this.options.holdsLease()) await this.#alarm.sleep(lookEveryMs);
+    while (!failure && !this.#isStopped && this.options.holdsLease()) await this.#alarm.sleep(pollIntervalMs);
     this.#writer = this.#cutWriter = undefined;
     // Its connection may hang, so after a failure nothing waits for it. The next writer finds whatever it still writes.
     const stopped = writer.stop();

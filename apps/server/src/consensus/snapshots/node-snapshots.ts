@@ -23,7 +23,7 @@ export class NodeSnapshots implements StateSnapshots {
   async take(directory: string): Promise<SnapshotPosition> {
     const startedAt = performance.now();
     const { index, term } = await takeSnapshot(this.dataSource, this.registry.tables, this.windowLength, directory);
-    await this.#tell('taken', startedAt, directory);
+    await this.#recordDurationAndSize('taken', startedAt, directory);
     return { index, term };
   }
 
@@ -38,10 +38,10 @@ export class NodeSnapshots implements StateSnapshots {
     await this.replaceState(() =>
       installSnapshot(this.dataSource, this.registry, directory, snapshot, { windowLength }),
     );
-    await this.#tell('installed', startedAt, directory);
+    await this.#recordDurationAndSize('installed', startedAt, directory);
   }
 
-  async #tell(way: SnapshotWay, startedAt: number, directory: string): Promise<void> {
+  async #recordDurationAndSize(way: SnapshotWay, startedAt: number, directory: string): Promise<void> {
     const seconds = (performance.now() - startedAt) / 1000;
     const sizes = (await readdir(directory)).map(async (name) => (await stat(join(directory, name))).size);
     const bytes = (await Promise.all(sizes)).reduce((sum, size) => sum + size, 0);

@@ -11,9 +11,9 @@ const readyTimeout = 300_000;
 const firstDelay = 100;
 const longestDelay = 10_000;
 const settledAfter = 5_000;
-const lookEvery = 1_000;
+const checkIntervalMs = 1_000;
 /** A node that gets the same signal stops within 10 s, and writes to the server until then. */
-const looksUntilItIsStuck = 12;
+const checksUntilStuck = 12;
 /** The last backends of a killed server, and the memory it shared with them, may outlive it for a moment. */
 const stillInUse = /lock file "[^"]*" already exists|shared memory block .* still in use/;
 const inUseRetries = 40;
@@ -63,7 +63,7 @@ export class SupervisedServer {
         const exit = await this.watch(postmaster);
         if (this.stopping.signal.aborted) return;
         if (performance.now() - began > settledAfter) delay = firstDelay;
-        this.tell(exit);
+        this.reportExit(exit);
       }
       if (!(await this.pause(delay))) return;
       delay = Math.min(delay * 2, longestDelay);
@@ -76,17 +76,17 @@ export class SupervisedServer {
    * themselves, so this ends them.
    */
   private async watch(postmaster: Postmaster): Promise<PostmasterExit> {
-    let looks = 0;
-    const look = async (): Promise<void> => {
-      looks = (await postmaster.isStopping()) ? looks + 1 : 0;
-      if (looks === looksUntilItIsStuck) postmaster.endSessions();
+    let checksWhileStopping = 0;
+    const endSessionsIfStuck = async (): Promise<void> => {
+      checksWhileStopping = (await postmaster.isStopping()) ? checksWhileStopping + 1 : 0;
+      if (checksWhileStopping === checksUntilStuck) postmaster.endSessions();
     };
-    const timer = setInterval(() => void look(), lookEvery);
+    const timer = setInterval(() => void endSessionsIfStuck(), checkIntervalMs);
     timer.unref();
     return postmaster.exited.finally(() => clearInterval(timer));
   }
 
-  private tell(exit: PostmasterExit): void {
+  private reportExit(exit: PostmasterExit): void {
     this.log('error', `the embedded PostgreSQL ended (${exit.signal ?? `status ${exit.code}`}) and is started again`);
     for (const callback of this.callbacks) callback(exit);
   }

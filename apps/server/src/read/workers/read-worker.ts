@@ -31,11 +31,11 @@ const countsEveryMs = 500;
 const lastAnswersMs = 200;
 
 const channel = new Socket({ fd: channelFd, readable: true, writable: true });
-const tell = (message: FromWorker): boolean => channel.write(frame(message));
-const log = { info: (line: object, message: string) => void tell({ type: 'log', line, message }) };
+const sendToNode = (message: FromWorker): boolean => channel.write(frame(message));
+const log = { info: (line: object, message: string) => void sendToNode({ type: 'log', line, message }) };
 
 const noLimit = { countNow: () => [] };
-const replica = new Replica((question, level) => void tell({ type: 'confirm', question, level }));
+const replica = new Replica((question, level) => void sendToNode({ type: 'confirm', question, level }));
 const counts = new WorkerCounts();
 let connections = 0;
 let server: Server | undefined;
@@ -81,7 +81,7 @@ function serve({
       : proxy.forward(request, response),
   );
   answerWhatIsNotHttp(server, log as Parameters<typeof answerWhatIsNotHttp>[1]);
-  server.on(problemToldEvent, (code: string) => void tell({ type: 'problem', code }));
+  server.on(problemToldEvent, (code: string) => void sendToNode({ type: 'problem', code }));
   server.prependListener('request', closeBehindEndlessBody);
   limitWaiting(server, keepAliveMs);
   const answer = limitsReads ? forward : reads.before(forward, unreadAnswerMs, open);
@@ -91,12 +91,12 @@ function serve({
   for (const expectation of ['checkContinue', 'checkExpectation'] as const)
     server.on(expectation, (request, response) => forwardToNode(open, proxy, request, response));
   // A server that does not listen has no timeouts for slow clients. Errors here end the process.
-  server.listen(ownPath, () => tell({ type: 'listening' }));
+  server.listen(ownPath, () => sendToNode({ type: 'listening' }));
 }
 
 /** Confirms the connection before reading anything. From then on the node no longer keeps it open. */
 process.on('message', ({ connection }: HandedOver, socket: Socket | undefined) => {
-  tell({ type: 'taken', connection });
+  sendToNode({ type: 'taken', connection });
   // Without a socket: the client had gone before the connection arrived.
   if (!server || !socket) return void socket?.destroy();
   connections++;
@@ -116,7 +116,7 @@ function forwardToNode(open: OpenRequests, proxy: NodeProxy, request: IncomingMe
  */
 async function stop(): Promise<void> {
   if (server && requests) await close(server, requests);
-  tell({ type: 'counts', counts: counts.drain() });
+  sendToNode({ type: 'counts', counts: counts.drain() });
   channel.end(() => process.exit(0));
 }
 
@@ -139,4 +139,4 @@ const reader = new FrameReader((received) => {
 channel.on('data', (chunk: Buffer) => reader.push(chunk));
 // The node has ended, or no longer wants this worker.
 for (const event of ['end', 'error', 'close'] as const) channel.on(event, () => process.exit(0));
-setInterval(() => tell({ type: 'counts', counts: counts.drain() }), countsEveryMs);
+setInterval(() => sendToNode({ type: 'counts', counts: counts.drain() }), countsEveryMs);

@@ -32,7 +32,7 @@ export class FastPath {
     if (key === null) return undefined;
     let schema = this.known.get(key);
     if (schema === undefined) {
-      schema = judge(bundle);
+      schema = compileIfHarmless(bundle);
       this.known.set(key, schema);
     }
     if (!schema || isLong(content)) return undefined;
@@ -41,7 +41,7 @@ export class FastPath {
   }
 }
 
-function judge({ root, references }: SchemaBundle): Harmless | false {
+function compileIfHarmless({ root, references }: SchemaBundle): Harmless | false {
   const characters = references.reduce((sum, { text }) => sum + text.length, root.text.length);
   if (characters > maxSchemaCharacters) return false;
   forgetNumbers();

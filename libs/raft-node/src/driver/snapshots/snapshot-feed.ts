@@ -60,7 +60,7 @@ export class SnapshotFeed {
   }
 
   /** Returns a snapshot; null until one is ready, and then the core asks again. */
-  give(): Snapshot | null {
+  getOrPrepare(): Snapshot | null {
     const { clock, logBegins } = this.parts;
     const { prepared } = this;
     if (prepared !== undefined && prepared.snapshot.index >= logBegins() - 1) {

@@ -58,7 +58,7 @@ export class SnapshotIntake {
     }
     if (isCovered(message.snapshot)) {
       step(message);
-      return this.tell(manifest, 'stale');
+      return this.reportOutcome(manifest, 'stale');
     }
     const { coming } = this;
     if (coming?.manifest.id === manifest.id) {
@@ -133,7 +133,7 @@ export class SnapshotIntake {
     const { clock } = this.parts;
     const now = clock.monotonic();
     this.failedAt = Math.max(now, this.failedAt + FAILURE_MS);
-    clock.after(this.failedAt - now, () => this.tell(manifest, 'failed'));
+    clock.after(this.failedAt - now, () => this.reportOutcome(manifest, 'failed'));
   }
 
   /** Keeps the content if the core does not accept it yet, because the message may be from an old term. */
@@ -144,11 +144,11 @@ export class SnapshotIntake {
 
   private finish(coming: Coming, outcome: Outcome): void {
     this.coming = undefined;
-    this.tell(coming.manifest, outcome);
+    this.reportOutcome(coming.manifest, outcome);
     void removeOthers(this.parts.directory, undefined).catch(() => undefined);
   }
 
-  private tell(manifest: Manifest, outcome: Outcome): void {
+  private reportOutcome(manifest: Manifest, outcome: Outcome): void {
     this.request(manifest, 'snapshot/done', { outcome });
   }
 

@@ -45,7 +45,7 @@ export class SnapshotTraffic {
         loop.turn();
       },
     });
-    cache.giveSnapshot = () => this.feed!.give();
+    cache.giveSnapshot = () => this.feed!.getOrPrepare();
   }
 
   async begin(): Promise<void> {
