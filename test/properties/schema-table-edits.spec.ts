@@ -1,7 +1,8 @@
 import fc from 'fast-check';
+import { pointerOf } from '@config-guardian/values';
 import { EditedDocument } from '../../apps/console/src/document/edited-document';
 import type { Path } from '../../apps/console/src/json/json-tree';
-import { nearest, parseJson, pointerOf } from '../../apps/console/src/json/json-tree';
+import { nearest, parseJson } from '../../apps/console/src/json/json-tree';
 import type { InnerRule, Rule } from '../../apps/console/src/schema-table/rule';
 import { definitionsIn, innerRulesOf, kindNames, ruleAt } from '../../apps/console/src/schema-table/rule';
 import type { SchemaChange } from '../../apps/console/src/schema-table/rule-edits';

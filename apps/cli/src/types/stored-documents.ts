@@ -1,3 +1,5 @@
+import { unescapeToken } from '@config-guardian/values';
+
 /** As the API shows it. */
 export interface StoredSchema {
   readonly id: string;
@@ -116,7 +118,7 @@ export class StoredDocuments {
   #walk(resource: Resource, pointer: string): unknown {
     let [at, within] = [resource.root, resource];
     for (const token of pointer.slice(1).split('/')) {
-      const name = token.replaceAll('~1', '/').replaceAll('~0', '~');
+      const name = unescapeToken(token);
       if (isObject(at)) {
         within = this.#resourceOf.get(at) ?? within;
         at = memberOf(at, name);

@@ -1,8 +1,9 @@
 import type { KeyboardEvent } from 'react';
 import { useEffect, useId, useMemo, useState } from 'react';
 import { flushSync } from 'react-dom';
+import { pointerOf } from '@config-guardian/values';
 import { insertItem, removeValue, swapItems } from '../json/json-edits';
-import { pointerOf, textOf, valueOf } from '../json/json-tree';
+import { textOf, valueOf } from '../json/json-tree';
 import { Written } from '../ui/written-text';
 import { EntryLine } from './entry-line';
 import { titleOf } from './field-frame';

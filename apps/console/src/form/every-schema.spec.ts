@@ -1,19 +1,10 @@
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
+import { pointerOf } from '@config-guardian/values';
 import { Subject } from '../api/subject';
 import { applyEdits, insertItem, setValue } from '../json/json-edits';
 import type { Path, Placed } from '../json/json-tree';
-import {
-  itemsOf,
-  kindOf,
-  memberOf,
-  membersOf,
-  nearest,
-  parseJson,
-  pointerOf,
-  textOf,
-  valueOf,
-} from '../json/json-tree';
+import { itemsOf, kindOf, memberOf, membersOf, nearest, parseJson, textOf, valueOf } from '../json/json-tree';
 import { errorInWords } from './error-in-words';
 import { controlFor, Field } from './field';
 import { needed } from './field-frame';

@@ -1,6 +1,7 @@
 import { memo, useState } from 'react';
+import { pointerOf } from '@config-guardian/values';
 import type { Kind, Placed } from '../json/json-tree';
-import { kindOf, pointerOf, textOf, valueOf } from '../json/json-tree';
+import { kindOf, textOf, valueOf } from '../json/json-tree';
 import { secretIn } from '../json/secret-references';
 import { useSecretsHere } from '../secrets/known-secrets';
 import { ChoiceField } from './choice-field';

@@ -1,9 +1,9 @@
 import type { ComponentType } from 'react';
 import { createContext, use, useEffect, useId, useSyncExternalStore } from 'react';
+import { pointerOf } from '@config-guardian/values';
 import type { Subject } from '../api/subject';
 import type { TextEdit } from '../json/json-edits';
 import type { Path } from '../json/json-tree';
-import { pointerOf } from '../json/json-tree';
 import type { FieldProps } from './field-props';
 
 export interface PlacedError {

@@ -1,7 +1,8 @@
 import { useState } from 'react';
+import { pointerOf } from '@config-guardian/values';
 import { insertItem, removeValue } from '../json/json-edits';
 import type { Placed } from '../json/json-tree';
-import { itemsOf, kindOf, membersOf, pointerOf, valueOf } from '../json/json-tree';
+import { itemsOf, kindOf, membersOf, valueOf } from '../json/json-tree';
 import { secretIn } from '../json/secret-references';
 import { Icon } from '../ui/icons';
 import { Written } from '../ui/written-text';

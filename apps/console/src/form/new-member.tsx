@@ -1,7 +1,7 @@
 import { useState } from 'react';
+import { pointerOf } from '@config-guardian/values';
 import { setValue } from '../json/json-edits';
 import type { Kind, Path } from '../json/json-tree';
-import { pointerOf } from '../json/json-tree';
 import { Icon } from '../ui/icons';
 import type { Rules } from './field-rules';
 import { innerRules, kindsIn, schemaIn, rulesForValue } from './field-rules';

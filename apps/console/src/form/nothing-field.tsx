@@ -1,5 +1,5 @@
+import { pointerOf } from '@config-guardian/values';
 import { setValue } from '../json/json-edits';
-import { pointerOf } from '../json/json-tree';
 import { FieldFrame } from './field-frame';
 import type { KindOfFieldProps } from './field-props';
 import { useForm } from './form-context';

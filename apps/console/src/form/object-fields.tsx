@@ -1,7 +1,8 @@
 import { useState } from 'react';
+import { pointerOf } from '@config-guardian/values';
 import { removeValue, setValue } from '../json/json-edits';
 import type { Placed } from '../json/json-tree';
-import { memberOf, membersOf, pointerOf, valueOf } from '../json/json-tree';
+import { memberOf, membersOf, valueOf } from '../json/json-tree';
 import { Icon } from '../ui/icons';
 import { Written } from '../ui/written-text';
 import type { KindOfFieldProps } from './field-props';

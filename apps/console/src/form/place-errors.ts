@@ -1,7 +1,8 @@
 import type { Diagnostic } from '@codemirror/lint';
+import { pointerOf } from '@config-guardian/values';
 import type { Shapes } from '../api/client';
 import type { Placed } from '../json/json-tree';
-import { nearest, pointerOf } from '../json/json-tree';
+import { nearest } from '../json/json-tree';
 import { errorInWords } from './error-in-words';
 import type { ErrorsByPlace, PlacedError } from './form-context';
 

@@ -1,7 +1,8 @@
 import type { ChangeEvent, ClipboardEvent } from 'react';
 import { useEffect, useRef, useState } from 'react';
+import { pointerOf } from '@config-guardian/values';
 import { setValue } from '../json/json-edits';
-import { kindOf, pointerOf, textOf } from '../json/json-tree';
+import { kindOf, textOf } from '../json/json-tree';
 import type { KindOfFieldProps } from './field-props';
 import { FieldFrame } from './field-frame';
 import { schemaIn } from './field-rules';

@@ -1,6 +1,6 @@
 import { lazy, Suspense, useState } from 'react';
+import { pointerOf } from '@config-guardian/values';
 import { setValue } from '../json/json-edits';
-import { pointerOf } from '../json/json-tree';
 import { referenceTo } from '../json/secret-references';
 import '../secrets/secrets.css';
 import { useSecretsHere } from '../secrets/known-secrets';

@@ -1,7 +1,8 @@
+import { pointerOf } from '@config-guardian/values';
 import type { ChangeOfParts, Part } from './json-parts';
 import { isAsMeant, partsOf, placeIn } from './json-parts';
 import type { Path, Placed } from './json-tree';
-import { kindOf, nearest, parseJson, pointerOf, pretty } from './json-tree';
+import { kindOf, nearest, parseJson, pretty } from './json-tree';
 
 /** Replaces a part of a text, and keeps everything else. */
 export interface TextEdit {

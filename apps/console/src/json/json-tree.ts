@@ -1,5 +1,6 @@
 import type { Node, ParseError } from 'jsonc-parser';
 import { createScanner, format, getNodeValue, parseTree, printParseErrorCode } from 'jsonc-parser';
+import { unescapeToken } from '@config-guardian/values';
 
 /** Names of members and positions in arrays, from the root. */
 export type Path = readonly (string | number)[];
@@ -98,15 +99,12 @@ export const itemsOf = ({ node, source }: Placed): readonly Placed[] =>
 
 export const memberOf = (placed: Placed, name: string): Placed | undefined => namedMembers(placed).get(name);
 
-export const pointerOf = (path: Path): string =>
-  path.map((part) => `/${String(part).replaceAll('~', '~0').replaceAll('/', '~1')}`).join('');
-
 /** The value at a JSON pointer, or its nearest existing parent. */
 export function nearest(root: Placed, pointer: string): { readonly placed: Placed; readonly path: Path } {
   let placed = root;
   const path: (string | number)[] = [];
   for (const part of pointer.split('/').slice(1)) {
-    const name = part.replaceAll('~1', '/').replaceAll('~0', '~');
+    const name = unescapeToken(part);
     const next = placed.node.type === 'array' ? itemsOf(placed)[Number(name)] : memberOf(placed, name);
     if (!next) break;
     path.push(placed.node.type === 'array' ? Number(name) : name);

@@ -1,6 +1,7 @@
+import { pointerOf } from '@config-guardian/values';
 import type { Change } from './json-changes';
 import type { Path, Placed } from './json-tree';
-import { itemsOf, membersOf, parseJson, pointerOf } from './json-tree';
+import { itemsOf, membersOf, parseJson } from './json-tree';
 
 /** `{"$secret": "name"}` in a JSON text. A text within JSON has backslashes before its quotes, so this is in none. */
 const written = /\{\s*"\$secret"\s*:\s*("(?:[^"\\]|\\.)+")\s*\}/g;

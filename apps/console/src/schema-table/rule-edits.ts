@@ -1,7 +1,8 @@
+import { pointerOf } from '@config-guardian/values';
 import type { TextEdit } from '../json/json-edits';
 import { inSteps, insertItem, removeValue, renameMember, setValue, swapItems } from '../json/json-edits';
 import type { Path, Placed } from '../json/json-tree';
-import { itemsOf, kindOf, memberOf, membersOf, nearest, parseJson, pointerOf } from '../json/json-tree';
+import { itemsOf, kindOf, memberOf, membersOf, nearest, parseJson } from '../json/json-tree';
 import type { Rule, RuleKind } from './rule';
 import { refusing, requiredIn, shownLimits } from './rule';
 

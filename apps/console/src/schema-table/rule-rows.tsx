@@ -1,9 +1,10 @@
 import type { CSSProperties } from 'react';
 import { useState } from 'react';
+import { pointerOf } from '@config-guardian/values';
 import { useForm } from '../form/form-context';
 import { RemoveButton } from '../form/remove-button';
 import { useRows } from '../form/rows';
-import { pointerOf, textOf } from '../json/json-tree';
+import { textOf } from '../json/json-tree';
 import { Icon } from '../ui/icons';
 import { Written } from '../ui/written-text';
 import { HeldInput } from './held-input';

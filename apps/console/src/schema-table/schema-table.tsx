@@ -1,4 +1,5 @@
 import { useMemo, useState } from 'react';
+import { pointerOf } from '@config-guardian/values';
 import { Subject } from '../api/subject';
 import type { EditedDocument } from '../document/edited-document';
 import { undoKeys } from '../document/undo-keys';
@@ -6,7 +7,7 @@ import type { ErrorsByPlace } from '../form/form-context';
 import { FormProvider } from '../form/form-context';
 import { useFormTools } from '../form/use-form-tools';
 import type { Placed } from '../json/json-tree';
-import { nearest, parseJson, pointerOf, textOf } from '../json/json-tree';
+import { nearest, parseJson, textOf } from '../json/json-tree';
 import { definitionsIn, ruleAt } from './rule';
 import { RuleRow } from './rule-rows';
 import './schema-table.css';

@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { unescapeToken } from '@config-guardian/values';
 import type { Shapes } from '../api/client';
 import { sayingChange } from '../json/secret-references';
 import { Written } from './written-text';
@@ -60,9 +61,7 @@ export const placeWithEntries = ({ pointer, positions = [] }: ShownPlace): strin
   pointer
     .split('/')
     .slice(1)
-    .map((part, place) =>
-      positions.includes(place) ? `entry ${Number(part) + 1}` : part.replaceAll('~1', '/').replaceAll('~0', '~'),
-    )
+    .map((part, place) => (positions.includes(place) ? `entry ${Number(part) + 1}` : unescapeToken(part)))
     .join(' › ') || 'the whole value';
 
 const shorten = (text: string): string => (text.length > longest ? `${text.slice(0, longest)}…` : text);

@@ -14,10 +14,7 @@ export function pointerOf(tokens: readonly (string | number)[]): string {
 export function tokensOf(pointer: string): string[] | undefined {
   if (pointer === '') return [];
   if (!pointer.startsWith('/') || /~(?![01])/.test(pointer)) return undefined;
-  return pointer
-    .slice(1)
-    .split('/')
-    .map((token) => token.replaceAll('~1', '/').replaceAll('~0', '~'));
+  return pointer.slice(1).split('/').map(unescapeToken);
 }
 
 export function valueAt(root: JsonValue, tokens: readonly string[]): JsonValue | undefined {
@@ -33,6 +30,11 @@ export function valueAt(root: JsonValue, tokens: readonly string[]): JsonValue |
 export function escapeToken(token: string | number): string {
   if (typeof token === 'number') return String(token);
   return token.includes('~') || token.includes('/') ? token.replaceAll('~', '~0').replaceAll('/', '~1') : token;
+}
+
+/** The name that a token stands for (RFC 6901 section 4). Unlike `tokensOf`, it accepts a `~` that escapes nothing. */
+export function unescapeToken(token: string): string {
+  return token.replaceAll('~1', '/').replaceAll('~0', '~');
 }
 
 /** RFC 6901 section 4: no leading zeros. */
