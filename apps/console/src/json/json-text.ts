@@ -1,3 +1,5 @@
+import { endOfString } from '@config-guardian/values';
+
 /** A JSON value as text, because JavaScript numbers would change 9223372036854775807 and 1.0. */
 export class JsonText {
   constructor(readonly text: string) {}
@@ -13,9 +15,10 @@ export function readJson(text: string): unknown {
   let copied = 0;
   for (let at = 0; at < text.length; at++) {
     if (text[at] !== '"') continue;
-    const end = endOfString(text, at);
-    const name = text.slice(at + 1, end - 1);
-    at = end - 1;
+    const closingQuote = endOfString(text, at);
+    const name = text.slice(at + 1, closingQuote);
+    at = closingQuote;
+    const end = closingQuote + 1;
     if (text[end] !== ':' || !stored.has(name)) continue;
     const valueEnd = endOfValue(text, end + 1);
     // Replaces the value by its position in the list.
@@ -52,22 +55,13 @@ export function findRounded(text: string): ReadonlyMap<number, string> {
   return new Map(tokens.filter(isRounded).map((token) => [Number(token), token]));
 }
 
-/** The position after the string that begins here. */
-function endOfString(text: string, start: number): number {
-  for (let quote = text.indexOf('"', start + 1); ; quote = text.indexOf('"', quote + 1)) {
-    if (quote < 0) return text.length;
-    let backslashes = 0;
-    while (text[quote - 1 - backslashes] === '\\') backslashes++;
-    if (backslashes % 2 === 0) return quote + 1;
-  }
-}
-
 /** The position after the value that begins here. The node returns JSON without white space between values. */
 function endOfValue(text: string, start: number): number {
   let depth = 0;
   for (let at = start; at < text.length; at++) {
     const character = text[at];
-    if (character === '"') at = endOfString(text, at) - 1;
+    // A string without a closing quote ends with the text.
+    if (character === '"') at = Math.min(endOfString(text, at), text.length - 1);
     else if (character === '{' || character === '[') depth++;
     else if (character === '}' || character === ']') depth--;
     if (depth < 0 || (depth === 0 && character === ',')) return at;
