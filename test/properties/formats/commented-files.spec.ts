@@ -1,8 +1,8 @@
 import type { JsonValue } from '@config-guardian/values';
-import { isJsonArray, isJsonObject, jsonText, member } from '@config-guardian/values';
+import { isJsonArray, isJsonObject, isSameJsonValue, jsonText, member } from '@config-guardian/values';
 import fc from 'fast-check';
 import { envFile } from '../../../apps/cli/src/files/env-file';
-import { isSame, Mistake } from '../../../apps/cli/src/files/file-format';
+import { Mistake } from '../../../apps/cli/src/files/file-format';
 import { jsonFile } from '../../../apps/cli/src/files/json-file';
 import { cases } from '../../support/cases';
 
@@ -46,7 +46,7 @@ describe('an edit of a file with comments', () => {
         [[shared], [shared, own]],
       ] as const) {
         const edited = jsonFile.edit(written(from as JsonValue, between), to as JsonValue);
-        expect([edited, isSame(jsonFile.read(edited), to as JsonValue)]).toEqual([edited, true]);
+        expect([edited, isSameJsonValue(jsonFile.read(edited), to as JsonValue)]).toEqual([edited, true]);
       }
     });
     fc.assert(property, { numRuns: cases(300) });

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { mergeDocuments } from '@config-guardian/values';
+import { isSameJsonValue, mergeDocuments } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import type { Command } from 'commander';
 import { Refusal } from '../api/refusal';
@@ -14,7 +14,7 @@ import { shellCode, handlingSignals } from '../command-line/signals';
 import { exitCodes, stop } from '../command-line/stopped';
 import { fileFormats } from '../files/extensions';
 import { decodeFile } from '../files/file-text';
-import { isSame, Mistake } from '../files/file-format';
+import { Mistake } from '../files/file-format';
 import { replaceFile } from '../files/replace-file';
 import { reasonOf } from '../files/system-error';
 import { tellUnpromoted } from '../environments/sibling-environments';
@@ -86,7 +86,7 @@ async function change(context: Context, project: Project, { held, extension, bod
   const { note, emergency } = options;
   const edited = fileFormats[extension].read(body);
   for (let [now, content] = [held, edited]; ;) {
-    if (isSame(now.content, content)) return out.tell('Nothing was changed.');
+    if (isSameJsonValue(now.content, content)) return out.tell('Nothing was changed.');
     try {
       const [{ key }, changes] = [held, { content, expectedVersion: now.version }];
       const item = () => ({ projectId: project.id, key, operation: 'update', ...changes }) as const;

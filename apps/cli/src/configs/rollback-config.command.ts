@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { isSameJsonValue } from '@config-guardian/values';
 import type { Api } from '../api/api';
 import type { MaySayYes, Proposal } from '../changes/proposal';
 import { makeProposed } from '../changes/proposal';
@@ -16,7 +17,6 @@ import type { Revision } from './revisions';
 import { revisionsOf } from './revisions';
 import type { StoredConfig } from './stored-config';
 import { findConfig, pathOf } from './stored-config';
-import { isSame } from '../files/file-format';
 
 interface Options extends MaySayYes {
   readonly withSchema?: true;
@@ -95,7 +95,7 @@ async function lastOther(
   for await (const revision of revisionsOf(api, project, key, { page: 20, content: true })) {
     if (revision.version >= version || revision.operation === 'delete') continue;
     const hasOtherSchema = withSchema && revision.schemaId !== schemaId;
-    if (hasOtherSchema || !isSame(revision.content ?? null, content)) return revision.version;
+    if (hasOtherSchema || !isSameJsonValue(revision.content ?? null, content)) return revision.version;
   }
   return stop('failed', `${key} never had another value: there is nothing to go back to.`);
 }

@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { valueAt } from '@config-guardian/values';
+import { isSameJsonValue, valueAt } from '@config-guardian/values';
 import { aCommand, running } from '../command-line/command';
 import { stop } from '../command-line/stopped';
 import type { Agreement } from '../requests/agreement-options';
@@ -17,7 +17,6 @@ import { describeDeletion, findConfig, pathOf } from './stored-config';
 import { changesBetween, describeChanges } from './describe-changes';
 import type { Target } from './convert-texts';
 import { convertTexts, wholeContent } from './convert-texts';
-import { isSame } from '../files/file-format';
 
 interface Options extends Agreement {
   readonly file?: string;
@@ -71,7 +70,7 @@ export const setCommand = (): Command =>
         if (!options.plain) await requireKeptSecrets(context, project, held, content);
         const changesSchema = schemaId !== undefined && schemaId !== held.schemaId;
         const isThere =
-          !changesSchema && isSame(held.content, content) && !(await isOnlyNaming(context, project, held));
+          !changesSchema && isSameJsonValue(held.content, content) && !(await isOnlyNaming(context, project, held));
         if (isThere) {
           out.tell(`${key} has this value already, in version ${held.version}.`);
           return out.object(held, '');

@@ -1,5 +1,5 @@
 import type { JsonValue } from '@config-guardian/values';
-import { isJsonObject } from '@config-guardian/values';
+import { isJsonObject, isSameJsonValue } from '@config-guardian/values';
 import { stop } from '../command-line/stopped';
 import type { StoredConfig } from '../configs/stored-config';
 import { withTypesOf } from '../files/env-file';
@@ -7,7 +7,6 @@ import type { AppliedCommits } from './applied-commits';
 import type { CommittedConfig, GitFolder } from './git-folder';
 import type { LocalConfig } from './local-configs';
 import type { Origins } from './plan';
-import { isSame } from '../files/file-format';
 
 /** GitHub gives this as the previous commit of a new branch. */
 export const isNoCommit = (commit: string): boolean => /^0{40,64}$/.test(commit);
@@ -40,7 +39,7 @@ export class CommitOrigins implements Origins {
   ): Promise<JsonValue | undefined> {
     const before = valueOf(this.configs.get(key), local, stored);
     // Nothing was changed since, so there is nothing to send.
-    if (local ? before !== undefined && isSame(before, local.value) : before === undefined) return before;
+    if (local ? before !== undefined && isSameJsonValue(before, local.value) : before === undefined) return before;
     // An earlier run may have got further than the base, and somebody may have undone it on the server since.
     const last = await this.applied.lastOf(key);
     if (last === undefined || (!isNoCommit(this.commit) && (await this.folder.isPartOf(last.commit, this.commit))))

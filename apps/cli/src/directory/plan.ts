@@ -1,8 +1,7 @@
 import type { JsonValue, Override } from '@config-guardian/values';
-import { mergeDocuments } from '@config-guardian/values';
+import { isSameJsonValue, mergeDocuments } from '@config-guardian/values';
 import type { StoredConfig } from '../configs/stored-config';
 import type { LocalConfig } from './local-configs';
-import { isSame } from '../files/file-format';
 
 /** Says what a file and the server both come from: the last pull, or a commit. */
 export interface Origins {
@@ -87,28 +86,28 @@ async function outcomeOf(
   stored: StoredConfig | undefined,
   origins: Origins,
 ): Promise<Outcome | undefined> {
-  if (local && stored && isSame(local.value, stored.content)) return { kind: 'same', stored };
+  if (local && stored && isSameJsonValue(local.value, stored.content)) return { kind: 'same', stored };
   if (!local && !stored) return undefined;
   const before = await origins.of(key, local, stored);
   const conflict: Conflict = { kind: 'conflict', key, local, stored };
   if (!local) {
     if (!stored || before === undefined) return undefined;
-    return isSame(before, stored.content) ? { kind: 'delete', stored } : { ...conflict, places: [] };
+    return isSameJsonValue(before, stored.content) ? { kind: 'delete', stored } : { ...conflict, places: [] };
   }
   if (!stored) {
-    if (before !== undefined) return isSame(before, local.value) ? { kind: 'newer', key } : conflict;
+    if (before !== undefined) return isSameJsonValue(before, local.value) ? { kind: 'newer', key } : conflict;
     return (await origins.mayBeDeleted(key)) ? conflict : { kind: 'create', local };
   }
   if (before === undefined) return conflict;
   // The order of members is that of the file, unless others changed the config too.
-  if (isSame(before, stored.content)) return { kind: 'update', local, stored, isMerged: false };
+  if (isSameJsonValue(before, stored.content)) return { kind: 'update', local, stored, isMerged: false };
   const { content = null, kept } = mergeDocuments(before, stored.content, local.value);
   if (kept.length > 0) return { ...conflict, places: kept };
-  if (isSame(content, stored.content)) return { kind: 'newer', key };
+  if (isSameJsonValue(content, stored.content)) return { kind: 'newer', key };
   return {
     kind: 'update',
     local: { ...local, value: content },
     stored,
-    isMerged: !isSame(content, local.value),
+    isMerged: !isSameJsonValue(content, local.value),
   };
 }

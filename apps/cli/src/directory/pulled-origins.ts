@@ -1,3 +1,4 @@
+import { isSameJsonValue } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import type { Api } from '../api/api';
 import { Refusal } from '../api/refusal';
@@ -12,7 +13,6 @@ import type { GitFolder } from './git-folder';
 import type { LocalConfig } from './local-configs';
 import type { Origins } from './plan';
 import type { PulledVersions } from './pulled-versions';
-import { isSame } from '../files/file-format';
 
 /**
  * What the files of a directory come from: the last pull on this machine, or what git has brought since, which a colleague
@@ -46,7 +46,7 @@ export class PulledOrigins implements Origins {
       const valueAt = async (commit: string): Promise<JsonValue | undefined> =>
         valueOf((await folder.configsAt(commit)).get(key), local, stored);
       const ofHead = await valueAt(folder.head);
-      if (ofHead !== undefined && isSame(ofHead, stored.content)) return stored.content;
+      if (ofHead !== undefined && isSameJsonValue(ofHead, stored.content)) return stored.content;
       const applied = await new AppliedCommits(this.api, this.project, folder, () => undefined).lastOf(key);
       if (applied && applied.version > (pulled ?? 0)) return valueAt(applied.commit);
     }

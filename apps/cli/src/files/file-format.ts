@@ -1,4 +1,4 @@
-import { isJsonArray, isJsonObject, jsonText } from '@config-guardian/values';
+import { isSameJsonValue } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 
 /** A file format for the content of a config. Numbers keep their text. */
@@ -29,23 +29,10 @@ export const lineAt = (text: string, offset: number): number => text.slice(0, of
 export const notBetweenLines =
   'The change cannot be written between the other lines: change the file by hand, or remove it first.';
 
-/** The order of members makes no difference; how a number is written does. */
-export function isSame(one: JsonValue, other: JsonValue): boolean {
-  if (one === other) return true;
-  if (isJsonArray(one))
-    return isJsonArray(other) && one.length === other.length && one.every((item, n) => isSame(item, other[n] ?? null));
-  if (!isJsonObject(one) || !isJsonObject(other)) return jsonText(one) === jsonText(other);
-  const names = Object.keys(one);
-  return (
-    names.length === Object.keys(other).length &&
-    names.every((name) => Object.hasOwn(other, name) && isSame(one[name] ?? null, other[name] ?? null))
-  );
-}
-
 /** Whether a text is read as this value: edits are read back before they replace a file. */
 export function isReadAs(format: Pick<FileFormat, 'read'>, text: string, value: JsonValue): boolean {
   try {
-    return isSame(format.read(text), value);
+    return isSameJsonValue(format.read(text), value);
   } catch (error) {
     if (error instanceof Mistake) return false;
     throw error;

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { cases } from '../../../../test/support/cases';
-import { jsonText } from '@config-guardian/values';
+import { isSameJsonValue, jsonText } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { jsonFile } from './json-file';
-import { isSame, Mistake } from './file-format';
+import { Mistake } from './file-format';
 
 const text = `{
   // of the balancer
@@ -61,7 +61,7 @@ describe('a file of JSON', () => {
     const property = fc.property(fc.jsonValue(), fc.jsonValue(), fc.boolean(), (before, after, isInline) => {
       const written = isInline ? JSON.stringify(before) : jsonFile.write(before as JsonValue);
       const edited = jsonFile.edit(written, after as JsonValue);
-      expect(isSame(jsonFile.read(edited), after as JsonValue)).toBe(true);
+      expect(isSameJsonValue(jsonFile.read(edited), after as JsonValue)).toBe(true);
       // Strict readers take it too.
       JSON.parse(edited);
     });

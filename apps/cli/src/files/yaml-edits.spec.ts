@@ -1,8 +1,8 @@
 import fc from 'fast-check';
+import { isSameJsonValue } from '@config-guardian/values';
 import { cases } from '../../../../test/support/cases';
 import type { JsonValue } from '@config-guardian/values';
 import { yamlFile } from './yaml-file';
-import { isSame } from './file-format';
 
 type Members = Record<string, JsonValue>;
 
@@ -166,7 +166,7 @@ describe('an edit of YAML', () => {
       } catch {
         return;
       }
-      expect(isSame(yamlFile.read(yamlFile.edit(text, after)), after)).toBe(true);
+      expect(isSameJsonValue(yamlFile.read(yamlFile.edit(text, after)), after)).toBe(true);
       const both = yamlFile.edit(yamlFile.write({ first: held, second: 1 }), { first: held, second: after });
       expect(both.startsWith(yamlFile.write({ first: held }))).toBe(true);
     });

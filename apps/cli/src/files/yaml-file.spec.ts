@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { cases } from '../../../../test/support/cases';
-import { jsonText } from '@config-guardian/values';
+import { isSameJsonValue, jsonText } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
-import { isSame, Mistake } from './file-format';
+import { Mistake } from './file-format';
 import { yamlFile } from './yaml-file';
 
 const text = `# of the shop
@@ -56,7 +56,7 @@ describe('a file of YAML', () => {
   it('reads as the new value after any change', () => {
     const property = fc.property(fc.jsonValue(), fc.jsonValue(), (before, after) => {
       const edited = yamlFile.edit(yamlFile.write(before as JsonValue), after as JsonValue);
-      expect(isSame(yamlFile.read(edited), after as JsonValue)).toBe(true);
+      expect(isSameJsonValue(yamlFile.read(edited), after as JsonValue)).toBe(true);
     });
     fc.assert(property, { numRuns: cases(100) });
   });

@@ -1,8 +1,9 @@
 import type { Document, Node } from 'yaml';
 import { isMap, isPair, isScalar, isSeq, parseDocument } from 'yaml';
 import { readYaml, YamlMistake, yamlText } from '@config-guardian/values/yaml';
+import { isSameJsonValue } from '@config-guardian/values';
 import type { FileFormat } from './file-format';
-import { isSame, lineAt, Mistake, notBetweenLines, isReadAs } from './file-format';
+import { lineAt, Mistake, notBetweenLines, isReadAs } from './file-format';
 import { editedYaml } from './yaml-edits';
 
 /** Scalars stay as they are written. */
@@ -21,7 +22,7 @@ export const yamlFile: FileFormat = {
   write: yamlText,
   edit(text, value) {
     const before = yamlFile.read(text);
-    if (isSame(before, value)) return text;
+    if (isSameJsonValue(before, value)) return text;
     for (const edited of editedYaml(text, before, value)) {
       // A text at the end of the file may need the line break that the file lacked.
       const found = [edited, `${edited}\n`].find((each) => isReadAs(yamlFile, each, value));

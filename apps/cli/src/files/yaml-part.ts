@@ -1,6 +1,5 @@
 import type { JsonValue } from '@config-guardian/values';
-import { isJsonArray, isJsonObject, member } from '@config-guardian/values';
-import { isSame } from './file-format';
+import { isJsonArray, isJsonObject, isSameJsonValue, member } from '@config-guardian/values';
 
 /** Neighbouring entries of a mapping or a list, and what they say before and after a change. */
 export interface Part {
@@ -61,15 +60,15 @@ function rangeOf(before: JsonValue, after: JsonValue): Range | undefined {
   if (isJsonArray(before) && isJsonArray(after)) {
     const shorter = Math.min(before.length, after.length);
     let [head, tail] = [0, 0];
-    while (head < shorter && isSame(before[head] ?? null, after[head] ?? null)) head++;
-    while (tail < shorter - head && isSame(before.at(-1 - tail) ?? null, after.at(-1 - tail) ?? null)) tail++;
+    while (head < shorter && isSameJsonValue(before[head] ?? null, after[head] ?? null)) head++;
+    while (tail < shorter - head && isSameJsonValue(before.at(-1 - tail) ?? null, after.at(-1 - tail) ?? null)) tail++;
     const wider = before.length === after.length ? 0 : 1;
     return within(before.length, head - wider, before.length - 1 - tail + wider);
   }
   if (!isJsonObject(before) || !isJsonObject(after)) return undefined;
   const names = Object.keys(before);
   const isStill = (name: string): boolean =>
-    Object.hasOwn(after, name) && isSame(member(before, name) ?? null, member(after, name) ?? null);
+    Object.hasOwn(after, name) && isSameJsonValue(member(before, name) ?? null, member(after, name) ?? null);
   const first = names.findIndex((name) => !isStill(name));
   const last = names.findLastIndex((name) => !isStill(name));
   const wider = names.every((name) => Object.hasOwn(after, name)) ? 0 : 1;
