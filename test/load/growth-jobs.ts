@@ -15,6 +15,7 @@ import { FrameReader } from '../../apps/server/src/read/workers/frames';
 import type { FromNode } from '../../apps/server/src/read/workers/messages';
 import { ReadFeed } from '../../apps/server/src/read/workers/read-feed';
 import { WorkerChannel } from '../../apps/server/src/read/workers/worker-channel';
+import { patienceMs } from '../support/eventually';
 import type { GrowthNode } from './growth-node';
 import type { Filled } from './queries-fill';
 import { apiKeyOf, checkedConfig, contextOf } from './queries-fill';
@@ -124,5 +125,10 @@ async function fillWorker(feed: ReadFeed): Promise<void> {
 async function rebuild(mirror: Mirror): Promise<void> {
   const { rebuilds } = mirror.status;
   mirror.rebuild();
-  while (mirror.status.rebuilds === rebuilds || mirror.status.behindMs > 0) await wait(5);
+  const giveUpAt = performance.now() + patienceMs;
+  // This wait is timed, and the growing pauses of `eventually` would add to it.
+  while (mirror.status.rebuilds === rebuilds || mirror.status.behindMs > 0) {
+    if (performance.now() > giveUpAt) throw new Error(`the mirror is not rebuilt after ${patienceMs / 1000} s`);
+    await wait(5);
+  }
 }

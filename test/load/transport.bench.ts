@@ -6,6 +6,7 @@ import { memberId } from '@config-guardian/raft';
 import { messageFrame } from '../../libs/raft-node/src/transport/message-codec';
 import { TcpTransport } from '../../libs/raft-node/src/transport/tcp-transport';
 import type { PeerIdentity } from '../../libs/raft-node/src/transport/transport';
+import { eventually } from '../support/eventually';
 
 /**
  * Two processes over loopback, as leader and follower: appends with entries of 256 bytes go out, each is answered by an
@@ -63,7 +64,7 @@ async function lead(): Promise<void> {
   const [address] = (await once(follower, 'message')) as [string];
   follower.send(transport.address);
   transport.setPeers(new Map([['follower', address]]));
-  while (transport.stats().connections < 2) await new Promise((resolve) => setTimeout(resolve, 20));
+  await eventually('both connections are open', (seen) => seen(transport.stats().connections) >= 2);
   for (const [entries, inFlight] of [
     [1, 1],
     [1, 64],

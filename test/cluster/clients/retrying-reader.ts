@@ -1,4 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises';
+import { eventually } from '../../support/eventually';
 import { patienceMs } from '../patience';
 import type { ConfigPlace } from './config-client';
 import type { Answer } from './request';
@@ -52,10 +53,12 @@ export class RetryingReader {
   /** Waits for the answer to a read that begins after this call. */
   async next(): Promise<void> {
     const from = performance.now();
-    while (this.#calledAt < from) {
+    const isAnswered = (): boolean => {
+      if (this.#calledAt >= from) return true;
       if (this.failures.length > 0) throw new Error(this.failures.join('\n'));
-      await wait(5);
-    }
+      return false;
+    };
+    await eventually(`a ${this.kind} read of ${this.writer.key} is answered`, isAnswered, patienceMs);
   }
 
   drainTimes(): readonly number[] {

@@ -1,5 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { EventStream } from '../../support/event-stream';
+import { eventually } from '../../support/eventually';
 import { isAmbiguous, isRetryable, replyText, send } from '../clients/request';
 import type { Answer } from '../clients/request';
 import { patienceMs } from '../patience';
@@ -51,10 +52,12 @@ export class SecretReader {
   /** Waits for something that it sees after this call. */
   async next(): Promise<void> {
     const { length } = this.seen;
-    for (const began = performance.now(); this.seen.length === length; await wait(5)) {
+    const hasSeenMore = (): boolean => {
+      if (this.seen.length > length) return true;
       if (this.failures.length > 0) throw new Error(this.failures.join('\n'));
-      if (performance.now() - began > patienceMs) throw new Error(`${this.#by}: nothing within ${patienceMs} ms`);
-    }
+      return false;
+    };
+    await eventually(`${this.#by} sees something`, hasSeenMore, patienceMs);
   }
 
   get #question(): string {

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import type { Server, Socket } from 'node:net';
 import net, { connect } from 'node:net';
+import { eventually } from '../../../../../test/support/eventually';
 import { ConnectionBalancer } from './connection-balancer';
 
 class Waiting {
@@ -39,8 +40,7 @@ describe('ConnectionBalancer', () => {
     const before = counts().reduce((sum, one) => sum + one, 0);
     for (let n = 0; n < count; n++) clients.push(connect(port, '127.0.0.1').on('error', () => undefined));
     const all = () => counts().reduce((sum, one) => sum + one, 0) - before;
-    for (let waited = 0; all() < count && waited < 60_000; waited += 5)
-      await new Promise((done) => setTimeout(done, 5));
+    await eventually(`${count} connections are dealt`, (seen) => seen(all()) >= count);
     return counts();
   }
 
@@ -82,7 +82,7 @@ describe('ConnectionBalancer', () => {
     const client = connect(port, '127.0.0.1');
     clients.push(client);
     client.write('GET / HTTP/1.1');
-    while (counts().every((count) => count === 0)) await new Promise((done) => setTimeout(done, 5));
+    await eventually('the connection is dealt', () => counts().some((count) => count > 0));
     const [socket] = backends.flatMap(({ taken }) => taken);
     const [bytes] = (await once((socket as Socket).resume(), 'data')) as [Buffer];
     expect(String(bytes)).toBe('GET / HTTP/1.1');
