@@ -130,4 +130,13 @@ describe('npm run build', () => {
     await build();
     expect(readdirSync(join(checkout, 'dist', 'libs')).filter((name) => name.startsWith('gone'))).toEqual([]);
   });
+
+  it('makes the console again after a change in libs/values alone', async () => {
+    const page = () => readFileSync(join(checkout, 'dist', 'console', 'index.html'), 'utf8');
+    const before = page();
+    writeFileSync(join(checkout, 'libs', 'values', 'src', 'index.ts'), 'export const edition: number = 2;\n');
+    await build();
+    // The page ends with the hash of the sources that it was built from.
+    expect(page()).not.toBe(before);
+  });
 });
