@@ -88,6 +88,27 @@ describe('the end of a fast read', () => {
       server.close();
     }
   });
+
+  it('needs no listener on a response that is written at once', async () => {
+    const server = createServer();
+    const requests = OpenRequests.of(server).leaveToHandlers();
+    const listenedTo: (string | symbol)[] = [];
+    // Before the listener of OpenRequests, so that what it adds is noticed too.
+    server.prependListener('request', (_request, response) =>
+      response.on('newListener', (event: string | symbol) => listenedTo.push(event)),
+    );
+    const route = requests.awaiting(() => undefined);
+    server.on('request', fastReads(Buffer.from('{}')).before(route, 2_000, requests));
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    const { port } = server.address() as AddressInfo;
+    try {
+      expect(await (await fetch(`http://127.0.0.1:${port}/v1/read/${apiKey}/app`)).text()).toBe('{}');
+      expect(listenedTo).toEqual([]);
+    } finally {
+      server.closeAllConnections();
+      server.close();
+    }
+  });
 });
 
 describe('a request with two Hosts', () => {
