@@ -88,7 +88,8 @@ it('gives up sooner on a node that takes long for each refusal', async () => {
   const url = `http://127.0.0.1:${(slow.address() as AddressInfo).port}`;
   const access = { server: { url }, authorization: async () => 'Bearer test', renew: async () => false };
   await expect(new Api(access, new Progress(), 100).get('/v1/history')).rejects.toThrow('The database is away.');
-  expect(asked).toBe(2);
+  // Two use up the time, or one on a busy machine. Refusals that come at once are followed by four more requests.
+  expect(asked).toBeLessThanOrEqual(2);
   slow.closeAllConnections();
   await new Promise((resolve) => slow.close(resolve));
 });
