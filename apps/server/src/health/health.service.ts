@@ -21,7 +21,6 @@ const checkTimeoutMs = 800;
 const mostBehindMs = 10_000;
 /** For the reason why a shared database confirms nothing: half of the time of a check, which tells the rest without it. */
 const reasonTimeoutMs = checkTimeoutMs / 2;
-/** A disk with less is full: a single change may need more. */
 /** The log and PostgreSQL take 16 MiB at a time, and PostgreSQL may take several. */
 const leastRoomBytes = 64 * 1024 ** 2;
 

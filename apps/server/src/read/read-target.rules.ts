@@ -15,10 +15,10 @@ type Misplaced = 'both' | 'none';
 
 /**
  * With the header `X-API-Key` the path holds no API key: `/v1/read/{key}` or `/v1/read`. Without it the first part of
- * the path is the API key: `/v1/read/{apiKey}/{key}` or `/v1/read/{apiKey}`. If that looks like the key of a config, the client has
- * forgotten its API key. Two API keys are refused. With the header,
- * a first part that looks like an API key counts as a second one, because the client has probably sent its key twice. So
- * a config whose own key looks like an API key can only be read without the header.
+ * the path is the API key: `/v1/read/{apiKey}/{key}` or `/v1/read/{apiKey}`. If the only part does not begin like an API
+ * key, the client has forgotten its own. Two API keys are refused. With the header, a first part that looks like an API
+ * key counts as a second one, because the client has probably sent its key twice. So a config whose own key looks like an
+ * API key can only be read without the header.
  */
 export function findTarget(header: Header, first?: string, second?: string): ReadTarget | Misplaced {
   if (header !== undefined) {
