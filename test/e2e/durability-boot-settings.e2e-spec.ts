@@ -252,6 +252,11 @@ describe('a node is not made', () => {
   });
 });
 
+it('a node says that it ignores arguments', async () => {
+  const { stderr } = await refusedBoot(path('arguments'), { PORT: 'none' }, ['--port', '9000']);
+  expect(stderr).toMatch(/^A node takes no arguments, and ignores --port 9000: PORT=9000 npm start sets a port\.\n/);
+});
+
 describe('a node refuses a port', () => {
   afterAll(() => inUse.close());
 

@@ -17,9 +17,13 @@ const environmentOf = (dataDir: string, variables: Variables): NodeJS.ProcessEnv
 };
 
 /** Starts the built server where it must refuse to start, and returns how it ended. */
-export async function refusedBoot(dataDir: string, variables: Variables = {}): Promise<RefusedBoot> {
+export async function refusedBoot(
+  dataDir: string,
+  variables: Variables = {},
+  words: readonly string[] = [],
+): Promise<RefusedBoot> {
   const entry = join(process.cwd(), 'dist', 'apps', 'server', 'src', 'main.js');
-  const child = spawn(process.execPath, [entry], {
+  const child = spawn(process.execPath, [entry, ...words], {
     env: environmentOf(dataDir, variables),
     stdio: ['ignore', 'ignore', 'pipe'],
   });
