@@ -1,16 +1,33 @@
-import { renameSync } from 'node:fs';
+import { renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { NodeProcess } from '../support/node-process';
+import { createNodeDatabase } from '../support/postgres';
 import { temporaryDirectory } from '../support/postgres-directory';
+import { refusedBoot } from '../support/refused-boot';
 
-it('a node ends when its log is removed, because it would confirm changes that nothing keeps', async () => {
-  const directory = temporaryDirectory();
-  const log = join(directory.path, 'data', 'log');
-  const node = await NodeProcess.onTestServer(join(directory.path, 'data'));
+const directory = temporaryDirectory();
+let node: NodeProcess | undefined;
+afterAll(async () => {
+  await node?.kill();
+  directory.remove();
+});
+
+it('a node ends when its log is moved away, says so at the next start, and serves when it is back', async () => {
+  const dataDir = join(directory.path, 'data');
+  const [log, elsewhere] = [join(dataDir, 'log'), join(directory.path, 'elsewhere')];
+  const variables = { DATABASE_URL: (await createNodeDatabase()).url };
+  node = await NodeProcess.on(dataDir, variables);
   await node.start();
   const ended = node.ended();
-  renameSync(log, join(directory.path, 'elsewhere'));
+  renameSync(log, elsewhere);
   expect(await ended).toEqual({ code: 1, signal: null });
   expect(node.errors).toContain(`${log} was removed while the node ran`);
-  directory.remove();
+
+  const { code, stderr } = await refusedBoot(dataDir, variables);
+  expect(code).toBe(1);
+  expect(stderr).toContain('If DATA_DIR/log was missing, the one there now is new: replace it with the old one');
+
+  rmSync(log, { recursive: true });
+  renameSync(elsewhere, log);
+  await node.start();
 });

@@ -15,7 +15,10 @@ export function watchLogDirectory(directory: string, onRemoved: (message: string
     );
     if (isMissing && wasMissing) {
       clearInterval(watch);
-      onRemoved(`${directory} was removed while the node ran: it ends, because no change would outlast it.`);
+      onRemoved(
+        `${directory} was removed while the node ran: it ends, because no change would outlast it. ` +
+          'If it was moved, move it back. Otherwise replace this node, or restore a backup if it is the only one.',
+      );
     }
     wasMissing = isMissing;
   };

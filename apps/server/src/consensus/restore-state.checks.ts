@@ -49,7 +49,8 @@ export function refuseForeign(found: NodeIdentity & RaftMetaEntity, identity: No
   const ways =
     same('clusterId') && same('nodeId')
       ? 'The data directory was emptied or replaced while the database was kept: put the old data directory back, or empty both and let the node join again.'
-      : 'Correct DATABASE_URL or DATA_DIR: every node has one of each, and they belong together.';
+      : 'Correct DATABASE_URL or DATA_DIR: every node has one of each, and they belong together. ' +
+        'If DATA_DIR/log was missing, the one there now is new: replace it with the old one, or restore a backup.';
   throw new DatabaseError(`The database belongs to ${whose(found)}, the data directory to ${whose(identity)}. ${ways}`);
 }
 
