@@ -72,7 +72,7 @@ export class RetryingWriter {
     await this.#running;
   }
 
-  /** Waits for the acknowledgement of a write that begins after this call. */
+  /** Waits for the acknowledgement of a write that begins after this call. Failovers are timed by it, so its steps stay short. */
   async next(withinMs = this.#options.patienceMs): Promise<void> {
     const from = performance.now();
     while (this.calledAt < from) {
