@@ -1,3 +1,4 @@
+import { randomInt } from 'node:crypto';
 import { createServer } from 'node:net';
 
 /**
@@ -6,7 +7,8 @@ import { createServer } from 'node:net';
  */
 const [first, perWorker, ranges] = [20_000, 1_500, 8];
 const range = Number(process.env.JEST_WORKER_ID ?? 0) % ranges;
-let next = process.pid % perWorker;
+// Not from the process id: two runs that start together have ids that are close, and would choose the same ports.
+let next = randomInt(perWorker);
 
 export async function freePort(): Promise<number> {
   for (let tried = 0; tried < perWorker; tried++) {
