@@ -16,13 +16,13 @@ const KILLS = Number(process.env.WAL_KILLS ?? 8);
 describe('the log in its own thread, on the operating system', () => {
   let world: ReturnType<typeof aTemporaryDirectory>;
   let entryPoint: string;
-  let library: typeof Library;
+  let raftNode: typeof Library;
   let data: string;
 
   beforeAll(async () => {
     world = aTemporaryDirectory();
     entryPoint = compileSources(join(world.directory, 'library'));
-    library = (await import(entryPoint)) as typeof Library;
+    raftNode = (await import(entryPoint)) as typeof Library;
   });
   afterAll(() => world.remove());
   beforeEach(() => {
@@ -30,14 +30,14 @@ describe('the log in its own thread, on the operating system', () => {
     mkdirSync(data);
   });
 
-  function open(): ReturnType<typeof library.openRaftLog<string>> {
+  function open(): ReturnType<typeof raftNode.openRaftLog<string>> {
     const onFatal = (error: Error): void => {
       throw error;
     };
-    return library.openRaftLog<string>({
+    return raftNode.openRaftLog<string>({
       directory: data,
       nodeId: 'node-1',
-      begin: { ...library.loneMember('node-1'), startIndex: 0 },
+      begin: { ...raftNode.loneMember('node-1'), startIndex: 0 },
       onFatal,
       limits: SETTINGS,
     });
@@ -98,7 +98,7 @@ describe('the log in its own thread, on the operating system', () => {
     const lock = join(data, 'lock');
     const owner = JSON.parse(readFileSync(lock, 'utf8')) as { world: string };
     writeFileSync(lock, JSON.stringify({ ...owner, world: `${owner.world.split(' ')[0]} pid:[1]` }));
-    const unlock = await library.lockDirectory(data);
+    const unlock = await raftNode.lockDirectory(data);
     const before = contentOf(data);
     child.kill('SIGCONT');
     expect(await closed).toEqual([null, 'SIGKILL']);
@@ -141,7 +141,7 @@ describe('the log in its own thread, on the operating system', () => {
     const { firstIndex, lastIndex } = again.status();
     expect(firstIndex).toBeGreaterThan(2_000);
     expect(lastIndex).toBe(3_001);
-    await expect(again.start(new RecordingConsumer(0))).rejects.toThrow(library.LogMismatch);
+    await expect(again.start(new RecordingConsumer(0))).rejects.toThrow(raftNode.LogMismatch);
     const late = new RecordingConsumer(firstIndex - 1);
     await again.start(late);
     expect(late.appliedIndex).toBe(3_002);
@@ -161,13 +161,13 @@ describe('the log in its own thread, on the operating system', () => {
     writeSync(file, byte, 0, 1, 700);
     closeSync(file);
     const refusal = await open().catch((error: unknown) => error);
-    expect(refusal).toBeInstanceOf(library.LogDamaged);
+    expect(refusal).toBeInstanceOf(raftNode.LogDamaged);
     expect(String(refusal)).toMatch(/0000000000000001\.wal at byte \d+: .*good one follows/);
   });
 
   it('does not open twice', async () => {
     const log = await open();
-    await expect(open()).rejects.toThrow(library.DirectoryInUse);
+    await expect(open()).rejects.toThrow(raftNode.DirectoryInUse);
     await log.stop();
     await (await open()).stop();
   });
