@@ -4,6 +4,6 @@ export const release = '0.1.0'; // x-release-please-version
 /**
  * A cluster runs at a version that all its members understand. It is raised when the last of them runs a newer build,
  * and never lowered. A build that brings a new command version, or changes what the state is, makes this one greater.
- * c0fcd51 understands 1, a8c85aed 2.
+ * Release 0.1.0 understands 1, 0.2.0 understands 2, and 0.3.0 understands 3.
  */
-export const newestClusterVersion = 3;
+export const newestClusterVersion = 4;
