@@ -8,6 +8,7 @@ const order = [
   'redis',
   'limits',
   'consensus',
+  'encryption',
   'audit',
   'users',
   'auth',

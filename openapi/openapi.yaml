@@ -24491,6 +24491,10 @@ components:
           description: Applied what was committed before the start, and since then no more than 10 s behind the leader.
           allOf:
             - $ref: "#/components/schemas/CheckDto"
+        encryption:
+          description: The node can decrypt every stored value, and its `SECRETS_KEYS` agree with the other nodes. A failure makes it unready only if other nodes have the right keys.
+          allOf:
+            - $ref: "#/components/schemas/CheckDto"
         redis:
           description: "With REDIS_URL: Redis answers. The node is ready without it."
           allOf:
@@ -24499,6 +24503,7 @@ components:
         - database
         - raft
         - applied
+        - encryption
     ReadinessDto:
       type: object
       properties:
@@ -24554,6 +24559,31 @@ components:
       required:
         - index
         - items
+    MemberEncryptionDto:
+      type: object
+      properties:
+        status:
+          type: string
+          enum:
+            - ok
+            - mismatch
+            - cannot-decrypt
+            - unknown
+          description: "`mismatch`: its `SECRETS_KEYS` disagree with other nodes. `cannot-decrypt`: it lacks the key for stored values. `unknown`: it is unreachable, or runs a release before 0.4.0."
+        detail:
+          type: string
+          example: 'Keys in use: "2026".'
+        keys:
+          example:
+            - "2026"
+          description: The names of its keys, the preferred one first.
+          type: array
+          items:
+            type: string
+      required:
+        - status
+        - detail
+        - keys
     MemberDto:
       type: object
       properties:
@@ -24589,6 +24619,10 @@ components:
           type: string
           example: 0.1.0
           description: The release that it runs.
+        encryption:
+          description: The state of its encryption keys, checked every 2 s.
+          allOf:
+            - $ref: "#/components/schemas/MemberEncryptionDto"
       required:
         - id
         - raftAddress
@@ -24598,6 +24632,7 @@ components:
         - matchIndex
         - lastContactMs
         - version
+        - encryption
     ClusterDto:
       type: object
       properties:
@@ -30127,8 +30162,15 @@ components:
           type: integer
           example: 128
           description: Rows of the backup, history included.
+        warnings:
+          example: []
+          description: Problems that need your attention, such as secrets that this node cannot decrypt.
+          type: array
+          items:
+            type: string
       required:
         - index
         - stateHash
         - clusterId
         - rows
+        - warnings

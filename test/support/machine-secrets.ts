@@ -1,6 +1,7 @@
 import { parseEnvironment } from '../../apps/server/src/common/settings/env';
 import type { ConsensusService } from '../../apps/server/src/consensus/consensus.service';
 import type { DomainEvents } from '../../apps/server/src/consensus/domain-events';
+import { Keyring } from '../../apps/server/src/encryption/keyring';
 import { CheckedSecrets } from '../../apps/server/src/secrets/checked-secrets';
 import { SecretValues } from '../../apps/server/src/secrets/secret-values';
 
@@ -11,7 +12,9 @@ export function secretsOf(
   consensus: ConsensusService,
   events: DomainEvents,
   keys = secretsKeys,
-): { readonly values: SecretValues; readonly checked: CheckedSecrets } {
-  const values = new SecretValues(consensus, events, parseEnvironment({ SECRETS_KEYS: keys }));
-  return { values, checked: new CheckedSecrets(consensus, values) };
+): { readonly values: SecretValues; readonly checked: CheckedSecrets; readonly keyring: Keyring } {
+  const settings = parseEnvironment({ SECRETS_KEYS: keys });
+  const keyring = new Keyring(settings);
+  const values = new SecretValues(consensus, events, keyring, settings);
+  return { values, keyring, checked: new CheckedSecrets(consensus, values) };
 }

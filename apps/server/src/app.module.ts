@@ -20,6 +20,7 @@ import { ConsensusModule } from './consensus/consensus.module';
 import type { ConsensusOptions } from './consensus/consensus.options';
 import { ConsensusService } from './consensus/consensus.service';
 import { databaseFault } from './database/database-fault';
+import { EncryptionModule } from './encryption/encryption.module';
 import { createRegistry, everyFeatureModule } from './every-feature';
 import { HealthModule } from './health/health.module';
 import { DeletionsModule } from './deletions/deletions.module';
@@ -77,6 +78,7 @@ export class AppModule {
           log,
           windowLength,
         }),
+        EncryptionModule,
         ...first,
         ...(await everyFeatureModule()),
         ...last,

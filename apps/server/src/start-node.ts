@@ -16,6 +16,7 @@ import { WrongSetting } from './common/settings/setting';
 import { requireTimelyCertificate } from './common/tls/certificates';
 import { ConsensusNode } from './consensus/consensus-node';
 import { createApp } from './create-app';
+import { generateMissingKey } from './encryption/node-keys';
 import { watchLogDirectory } from './log-directory-watch';
 import { ReadWorkers } from './read/workers/read-workers';
 import { stopNode } from './stop-node';
@@ -29,6 +30,8 @@ export async function startNode(environment: Environment, signals: StopSignals):
   requireTimelyCertificate(environment);
   await requireFreeAddress(environment);
   const isNew = !holdsNode(environment.dataDir);
+  const newKeyPath = generateMissingKey(environment);
+  if (newKeyPath !== undefined) announceKey(newKeyPath);
   const app = await createApp({ environment, onFatal: exitAtOnce });
   const server: Server = app.getHttpServer();
   const requests = OpenRequests.of(server);
@@ -101,6 +104,12 @@ function unusableAddress(error: unknown, port: number, host: string): unknown {
   }
   if (code === 'EACCES') return wrongPort('a port that this user may listen on');
   return notHere.has(code) ? new WrongSetting('HOST', JSON.stringify(host), 'an address of this machine') : error;
+}
+
+/** Printed before the start goes on, so that a start that fails later cannot swallow the only notice. */
+function announceKey(path: string): void {
+  const advice = 'Back up this file: backups do not contain it, and their secrets cannot be decrypted without it.';
+  say(process.stdout, `Created the encryption key for secrets in ${path}\n${advice}\n`);
 }
 
 function announce(environment: Environment, port: number, login: string, isNew: boolean): void {

@@ -8,11 +8,13 @@ import { refuseAccount } from './commands/refuse-account.command';
 import { renewAccount } from './commands/renew-account.command';
 import { signIn } from './commands/sign-in.command';
 import { takeLogin } from './commands/take-login.command';
+import { encryptedTokens } from './encrypted-tokens';
 import { grantOfUser, loginGrants } from './login-grants.table';
 
 export const accountsFeature: Feature = {
   tables: [providerSessions, loginGrants],
   commands: [signIn, linkAccount, nameAccount, renewAccount, changeGroups, refuseAccount, grantLogin, takeLogin],
   references: [providerSessionOfUser, grantOfUser],
+  encrypted: [encryptedTokens],
   module: async () => (await import('./accounts.module.js')).AccountsModule,
 };

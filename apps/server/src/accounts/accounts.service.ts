@@ -12,6 +12,7 @@ import { ENVIRONMENT } from '../common/settings/env';
 import type { Environment } from '../common/settings/env';
 import { sharedSecrets } from '../common/settings/shared-secrets';
 import { ConsensusService } from '../consensus/consensus.service';
+import { Keyring } from '../encryption/keyring';
 import { CredentialCheck } from '../users/credential-check';
 import { PasswordWork } from '../users/password-work';
 import { users } from '../users/users.table';
@@ -19,16 +20,15 @@ import { accounts } from '../users/accounts.table';
 import { linkAccount } from './commands/link-account.command';
 import { nameAccount } from './commands/name-account.command';
 import { signIn } from './commands/sign-in.command';
+import { tokenPurpose } from './encrypted-tokens';
 import type { ProvidedPerson } from './provider';
 
 /** An account that somebody has signed in with, and whose address a user here has. */
 export type UnlinkedAccount = Pick<ProvidedPerson, 'issuer' | 'subject' | 'email'>;
 
-const tokenPurpose = 'refresh token of the provider';
-
 @Injectable()
 export class AccountsService {
-  readonly sealing: Sealing;
+  readonly sealing: Pick<Sealing, 'seal' | 'open'>;
 
   constructor(
     private readonly consensus: ConsensusService,
@@ -37,9 +37,10 @@ export class AccountsService {
     private readonly passwords: PasswordWork,
     private readonly logger: PinoLogger,
     @Inject(ENVIRONMENT) private readonly environment: Environment,
+    keyring: Keyring,
   ) {
     // What was encrypted before there were SECRETS_KEYS stays readable.
-    this.sealing = new Sealing([...(environment.secretsKeys ?? []), ...sharedSecrets(environment)]);
+    this.sealing = keyring.withFallback(new Sealing(sharedSecrets(environment)));
   }
 
   /** Begins a login for a browser. Rejects `account-not-linked` if the address belongs to a user with a password. */

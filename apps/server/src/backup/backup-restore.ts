@@ -14,6 +14,7 @@ import { requireEmptyCluster } from './empty-cluster.rules';
 import type { CheckedBackup, Restored } from './restore-backup';
 import { withBackup } from './restore-backup';
 import { Spool } from '../consensus/spool';
+import { Keyring } from '../encryption/keyring';
 
 const maxBytes = 1024 ** 3;
 const mostTries = 5;
@@ -29,6 +30,7 @@ export class BackupRestore {
     private readonly consensus: ConsensusService,
     private readonly registry: CommandRegistry,
     private readonly spool: Spool,
+    private readonly keyring: Keyring,
     private readonly logger: PinoLogger,
   ) {}
 
@@ -42,9 +44,9 @@ export class BackupRestore {
       const { nodeId } = this.consensus.status();
       const spool = await this.spool.directory();
       const body = Readable.from(limitSize(request));
-      const { registry, consensus } = this;
+      const { registry, consensus, keyring } = this;
       const { appliedIndex, sharesDatabase } = consensus;
-      return await withBackup(body, { spool, nodeId, registry, appliedIndex, sharesDatabase }, (checked) =>
+      return await withBackup(body, { spool, nodeId, registry, keyring, appliedIndex, sharesDatabase }, (checked) =>
         this.#install(checked, namesOf(request as ContextRequest)),
       );
     } catch (error) {

@@ -20,4 +20,11 @@ export class RestoredDto {
 
   @ApiProperty({ type: 'integer', example: 128, description: 'Rows of the backup, history included.' })
   readonly rows: number;
+
+  @ApiProperty({
+    type: [String],
+    example: [],
+    description: 'Problems that need your attention, such as secrets that this node cannot decrypt.',
+  })
+  readonly warnings: readonly string[];
 }

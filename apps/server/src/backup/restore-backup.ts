@@ -11,6 +11,8 @@ import { sharedOwner } from '../consensus/shared/shared-state';
 import { installSnapshot, SnapshotRefused } from '../consensus/snapshots/install-snapshot';
 import { firstEntry } from '../consensus/succession/first-entry';
 import type { BackupHeader } from './backup-format';
+import { describeUndecryptable, KeyInventory } from '../encryption/key-inventory';
+import type { Keyring } from '../encryption/keyring';
 import { BackupRefused } from './backup-format';
 import type { Unpacked } from './unpack-backup';
 import { unpackBackup } from './unpack-backup';
@@ -22,6 +24,8 @@ export interface Restored {
   readonly rows: number;
   /** Of the new cluster. */
   readonly clusterId: string;
+  /** Problems that the restore cannot fix, such as secrets whose key this node lacks. */
+  readonly warnings: readonly string[];
 }
 
 /** A backup that was checked to its end and lies ready to be installed. */
@@ -37,6 +41,7 @@ export interface RestoringNode {
   readonly spool: string;
   readonly nodeId: string;
   readonly registry: CommandRegistry;
+  readonly keyring: Keyring;
   /** The index that this process has reached. Requests that wait for an index in it must not see a lower one. */
   readonly appliedIndex?: number;
   /** The tables are for all replicas, and not for one node. */
@@ -46,7 +51,7 @@ export interface RestoringNode {
 /** Checks the backup, with its rows in files below `spool` until `use` has ended. Throws BackupRefused. */
 export async function withBackup<Result>(
   source: Readable,
-  { spool, nodeId, registry, appliedIndex = 0, sharesDatabase = false }: RestoringNode,
+  { spool, nodeId, registry, keyring, appliedIndex = 0, sharesDatabase = false }: RestoringNode,
   use: (checked: CheckedBackup) => Promise<Result>,
 ): Promise<Result> {
   await mkdir(spool, { recursive: true, mode: 0o700 });
@@ -63,7 +68,7 @@ export async function withBackup<Result>(
       );
     }
     const owner = sharesDatabase ? sharedOwner(clusterId) : first.identity;
-    return await use(toCheckedBackup(unpacked, first, owner, directory));
+    return await use(toCheckedBackup(unpacked, first, owner, directory, keyring));
   } finally {
     await rm(directory, { recursive: true, force: true });
   }
@@ -74,6 +79,7 @@ function toCheckedBackup(
   { identity, configuration }: FirstLog,
   newOwner: NodeIdentity,
   directory: string,
+  keyring: Keyring,
 ): CheckedBackup {
   const { index, term } = snapshot;
   const whose = { clusterId: backup.clusterId, succession: 'restored', lastIndex: backup.index } as const;
@@ -88,7 +94,10 @@ function toCheckedBackup(
       const { machine } = await installing.catch((error: unknown) => {
         throw error instanceof SnapshotRefused ? new BackupRefused(error.message) : error;
       });
-      return { index, stateHash: machine.hash, rows, clusterId: identity.clusterId };
+      const { undecryptable } = await new KeyInventory(registry.encryptedColumns, keyring).take(machine.state);
+      const warning = describeUndecryptable(undecryptable, keyring.keyIds);
+      const warnings = warning === undefined ? [] : [warning];
+      return { index, stateHash: machine.hash, rows, clusterId: identity.clusterId, warnings };
     },
   };
 }

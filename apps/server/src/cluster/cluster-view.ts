@@ -3,6 +3,7 @@ import { Injectable } from '@nestjs/common';
 import type { ReadConsistency } from '../common/http/request-context';
 import { ConsensusNode } from '../consensus/consensus-node';
 import { ConsensusService } from '../consensus/consensus.service';
+import { KeyComparison } from '../encryption/key-comparison';
 import type { ClusterDto, MemberDto } from './cluster.dto';
 import { clusterMembers } from './cluster-members.table';
 import { LeaderKnowledge } from './leader-knowledge';
@@ -20,6 +21,7 @@ export class ClusterView {
     private readonly consensus: ConsensusService,
     private readonly knowledge: LeaderKnowledge,
     private readonly directory: PeerDirectory,
+    private readonly keys: KeyComparison,
   ) {}
 
   /** A local read tells what this node knows by itself. */
@@ -43,10 +45,12 @@ export class ClusterView {
     // with others from what it tells there.
     const { raftAddress = '', apiAddress = '', version = '' } = row ?? this.directory.findSeen(id) ?? {};
     const { matchIndex = null, lastContactMs = null } = progress?.find((one) => one.member === member) ?? {};
+    const { status, detail, keys } = this.keys.statusOf(id);
     return {
       ...{ id, raftAddress, apiAddress, role, version, matchIndex },
       isLeader: id === leaderId,
       lastContactMs: lastContactMs === null ? null : Math.round(lastContactMs),
+      encryption: { status, detail, keys },
     };
   }
 }

@@ -1,6 +1,8 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { IsOptional, IsString, Matches, ValidateBy } from 'class-validator';
 import { isAddress } from '../common/settings/cluster-settings';
+import { keyStates } from '../encryption/key-comparison';
+import type { KeyStatus } from '../encryption/key-comparison';
 
 /** `host:port`, an IPv6 address in brackets. */
 export const IsAddress = () =>
@@ -48,6 +50,21 @@ export class TransferLeadershipDto {
   readonly to?: string | null;
 }
 
+export class MemberEncryptionDto {
+  @ApiProperty({
+    enum: keyStates,
+    description:
+      '`mismatch`: its `SECRETS_KEYS` disagree with other nodes. `cannot-decrypt`: it lacks the key for stored values. `unknown`: it is unreachable, or runs a release before 0.4.0.',
+  })
+  readonly status: KeyStatus['status'];
+
+  @ApiProperty({ example: 'Keys in use: "2026".' })
+  readonly detail: string;
+
+  @ApiProperty({ type: [String], example: ['2026'], description: 'The names of its keys, the preferred one first.' })
+  readonly keys: readonly string[];
+}
+
 export class MemberDto {
   @ApiProperty({ example: 'node-1' })
   readonly id: string;
@@ -83,6 +100,9 @@ export class MemberDto {
 
   @ApiProperty({ example: '0.1.0', description: 'The release that it runs.' })
   readonly version: string;
+
+  @ApiProperty({ type: MemberEncryptionDto, description: 'The state of its encryption keys, checked every 2 s.' })
+  readonly encryption: MemberEncryptionDto;
 }
 
 export class ClusterDto {

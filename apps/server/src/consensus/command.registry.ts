@@ -4,6 +4,7 @@ import { reject } from '../common/problems/rejected';
 import type { CommandDefinition, Permission, PermissionRule, PermissionSubject } from './command';
 import { commandName } from './command';
 import { consensusFeature } from './consensus.feature';
+import type { EncryptedColumn } from './encrypted-column';
 import type { SealedHistory } from './sealed-history';
 import type { ReferenceDefinition, TableDefinition } from './state/table-definition';
 import type { StateView } from './state/state';
@@ -41,6 +42,8 @@ export interface Feature {
   readonly commands?: readonly object[];
   readonly references?: readonly object[];
   readonly permissions?: readonly PermissionRule[];
+  /** Its values that are encrypted with SECRETS_KEYS. */
+  readonly encrypted?: readonly EncryptedColumn[];
   readonly actors?: ActorDirectory;
   readonly tokens?: TokenDirectory;
   readonly sealedHistory?: SealedHistory;
@@ -69,6 +72,7 @@ export class CommandRegistry {
   readonly #commands = new Map<string, CommandDefinition>();
   readonly #tables = new Map<string, TableDefinition<object, string>>();
   readonly #references: ReferenceDefinition[] = [];
+  readonly encryptedColumns: EncryptedColumn[] = [];
   /** Knows nobody until a feature provides users. */
   actors: ActorDirectory = { emailOf: () => undefined, idOf: () => undefined };
   /** Knows no tokens until a feature provides them. */
@@ -114,6 +118,7 @@ export class CommandRegistry {
       this.#commands.set(name, command);
     }
     this.#references.push(...((feature.references ?? []) as readonly ReferenceDefinition[]));
+    this.encryptedColumns.push(...(feature.encrypted ?? []));
     if (feature.actors) this.actors = feature.actors;
     if (feature.tokens) this.tokens = feature.tokens;
     if (feature.sealedHistory) this.sealedHistory = feature.sealedHistory;

@@ -36,6 +36,13 @@ export class ChecksDto {
 
   @ApiProperty({
     type: CheckDto,
+    description:
+      'The node can decrypt every stored value, and its `SECRETS_KEYS` agree with the other nodes. A failure makes it unready only if other nodes have the right keys.',
+  })
+  readonly encryption: CheckDto;
+
+  @ApiProperty({
+    type: CheckDto,
     required: false,
     description: 'With REDIS_URL: Redis answers. The node is ready without it.',
   })

@@ -2,6 +2,7 @@ import type { StatsFs } from 'node:fs';
 import fs from 'node:fs/promises';
 import type { ConsensusNode } from '../consensus/consensus-node';
 import type { NodeDatabase } from '../database/node-database';
+import type { KeyStatus } from '../encryption/key-comparison';
 import type { RedisConnections } from '../redis/redis-connections';
 import type { Readiness } from '../common/readiness';
 import { runCheck, Unavailable, HealthService } from './health.service';
@@ -17,6 +18,7 @@ const healthy = {
   wasConfirmed: true,
   ageMs: 50,
   lacksConnections: false,
+  keys: { status: 'ok', detail: 'Keys in use: "a".', keys: ['a'], isExcluded: false } as KeyStatus,
 };
 
 function aHealthService(
@@ -52,6 +54,7 @@ function aHealthService(
       readiness,
       redis as RedisConnections,
       { dataDir: process.cwd() },
+      { own: now.keys },
     ),
   };
 }
@@ -69,6 +72,18 @@ const leave = (bytes: number) =>
 describe('readiness', () => {
   beforeEach(() => leave(1024 ** 3));
   afterEach(() => jest.restoreAllMocks());
+
+  it.each([
+    ['fails until the keys are checked', 'unknown', false, 'unavailable'],
+    ['fails if other nodes have a key that this one lacks', 'cannot-decrypt', true, 'unavailable'],
+    ['reports a key that all nodes lack, and passes', 'cannot-decrypt', false, 'ok'],
+  ] as const)('%s', async (_name, status, isExcluded, expected) => {
+    const { health } = aHealthService({ keys: { status, isExcluded, keys: ['a'], detail: 'the reason' } });
+    expect(await health.readiness()).toMatchObject({
+      status: expected,
+      checks: { encryption: { status: 'unavailable', detail: 'the reason' } },
+    });
+  });
 
   it('names a disk that is nearly full, from which PostgreSQL still answers, or answers no more', async () => {
     leave(40 * 1024 ** 2);

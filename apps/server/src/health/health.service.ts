@@ -7,6 +7,7 @@ import { ConsensusNode } from '../consensus/consensus-node';
 import { NodeDatabase } from '../database/node-database';
 import { lackOfConnections } from '../database/pool-share';
 import { commitsWaitForStandby } from '../database/standby-wait';
+import { KeyComparison } from '../encryption/key-comparison';
 import { RedisConnections } from '../redis/redis-connections';
 import { users } from '../users/users.table';
 import type { ReadinessDto, CheckDto } from './health.dto';
@@ -36,6 +37,7 @@ export class HealthService {
     private readonly serving: Readiness,
     private readonly redis: RedisConnections,
     @Inject(ENVIRONMENT) private readonly environment: Pick<Environment, 'dataDir'>,
+    @Inject(KeyComparison) private readonly keys: Pick<KeyComparison, 'own'>,
   ) {}
 
   async readiness(): Promise<ReadinessDto> {
@@ -46,9 +48,13 @@ export class HealthService {
       this.redis.limits && runCheck(checkTimeoutMs, () => this.#redis()),
     ]);
     const checks = { database, raft, applied };
-    const isReady = Object.values(checks).every(({ status }) => status === 'ok');
+    const { status: keyStatus, detail, isExcluded } = this.keys.own;
+    const encryption: CheckDto = { status: keyStatus === 'ok' ? 'ok' : 'unavailable', detail };
+    // A key problem only counts if other nodes serve better. Otherwise a lost key would take down every config.
+    const hasUsableKeys = keyStatus !== 'unknown' && !isExcluded;
+    const isReady = hasUsableKeys && Object.values(checks).every(({ status }) => status === 'ok');
     // Redis does not count, because no answer needs it.
-    return { status: isReady ? 'ok' : 'unavailable', checks: { ...checks, ...(redis && { redis }) } };
+    return { status: isReady ? 'ok' : 'unavailable', checks: { ...checks, encryption, ...(redis && { redis }) } };
   }
 
   async #database(): Promise<string> {

@@ -11,6 +11,7 @@ import { prepareDataDirectory } from '../common/data-directory';
 import { holdsNode, requireRoomForNode } from '../common/node-directory';
 import type { Environment } from '../common/settings/env';
 import { beginRestore, endRestore } from '../common/unfinished-restore';
+import { Keyring } from '../encryption/keyring';
 import { createRegistry } from '../every-feature';
 import { onStoppedNode, runCommand, say, WrongUsage } from './operator-command';
 
@@ -23,10 +24,12 @@ async function restoreFrom(file: string): Promise<void> {
   });
   if ((await stat(file)).isDirectory()) throw new WrongUsage(`${file} is a folder. Name the backup in it.`);
   const prepare = (environment: Environment): Promise<void> => announceNew(environment, file);
-  await onStoppedNode(prepare, async (node, { dataDir }) => {
+  await onStoppedNode(prepare, async (node, environment) => {
     const { nodeId, registry } = node;
+    const { dataDir } = environment;
     const spool = join(dataDir, 'spool');
-    await withBackup(createReadStream(file), { spool, nodeId, registry }, async (checked) => {
+    const keyring = new Keyring(environment);
+    await withBackup(createReadStream(file), { spool, nodeId, registry, keyring }, async (checked) => {
       const { machine } = await node.state();
       requireEmptyCluster(machine.state, node.membersOf(machine).length);
       describe(checked);
@@ -63,7 +66,7 @@ function describe({ backup, rows }: CheckedBackup): void {
   );
 }
 
-function report({ index, stateHash, clusterId }: Restored, { backup }: CheckedBackup, nodeId: string): void {
+function report({ index, stateHash, clusterId, warnings }: Restored, { backup }: CheckedBackup, nodeId: string): void {
   if (stateHash !== backup.stateHash) throw new Error(`the restored state has the hash ${stateHash}`);
   say(
     'Restored.',
@@ -71,6 +74,7 @@ function report({ index, stateHash, clusterId }: Restored, { backup }: CheckedBa
     `  index       ${index}`,
     `  state hash  ${stateHash} (that of the backup)`,
     '',
+    ...warnings.flatMap((warning) => [`Warning: ${warning}`, '']),
     'Next: start this node. Users and passwords are those of the backup, for administrators too.',
     'Other nodes join with CLUSTER_JOIN, each with an empty DATA_DIR and an empty database.',
   );

@@ -26,10 +26,10 @@ function aVault(given: readonly (readonly [projectId: string, name: string, kid:
   const logger = { info: (line: string) => lines.push(line), warn: (line: string) => lines.push(`warning: ${line}`) };
   let now = 0;
   const leaderWith = (keys: string) => {
-    const { values } = secretsOf(consensus, machine.events, keys);
+    const { values, keyring } = secretsOf(consensus, machine.events, keys);
     const clocked = Object.create(consensus, { now: { get: () => (now += 60_000) } }) as ConsensusService;
     const tasks = { register: () => undefined } as unknown as LeaderTasks;
-    return new SecretRenewal(clocked, tasks, values, logger as unknown as PinoLogger);
+    return new SecretRenewal(clocked, tasks, values, keyring, logger as unknown as PinoLogger);
   };
   const kids = () => Array.from(machine.state.withDeleted(secrets).all(), ({ sealed }) => kidOf(sealed ?? ''));
   return { machine, leaderWith, kids, lines };

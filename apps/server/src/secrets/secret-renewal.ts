@@ -5,6 +5,7 @@ import { kidOf } from '../common/sealing';
 import { ConsensusService } from '../consensus/consensus.service';
 import type { LeaderTask } from '../consensus/leader-tasks';
 import { LeaderTasks } from '../consensus/leader-tasks';
+import { Keyring } from '../encryption/keyring';
 import type { ResealSecrets } from './commands/reseal-secrets.command';
 import { resealSecrets } from './commands/reseal-secrets.command';
 import { secrets } from './secrets.table';
@@ -33,6 +34,7 @@ export class SecretRenewal implements LeaderTask, OnModuleInit {
     private readonly consensus: ConsensusService,
     private readonly tasks: LeaderTasks,
     private readonly values: SecretValues,
+    private readonly keyring: Keyring,
     private readonly logger: PinoLogger,
   ) {}
 
@@ -42,7 +44,7 @@ export class SecretRenewal implements LeaderTask, OnModuleInit {
 
   async perform(): Promise<void> {
     const { now, state } = this.consensus;
-    const { newestKey } = this.values;
+    const newestKey = this.keyring.rotationTarget;
     if (state.clusterVersion < (resealSecrets.since ?? 1) || now - this.#lookedAt < lookMs) return;
     if (newestKey === undefined) return;
     const { items, lostKeys, count } = this.#find(newestKey);

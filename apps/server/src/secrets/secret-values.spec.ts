@@ -66,7 +66,7 @@ describe('the values of secrets', () => {
     const { machine, consensus, put, secret } = aVault();
     put(1, 'one');
     const later = secretsOf(consensus, machine.events, `b:${'n'.repeat(32)},${secretsKeys}`).values;
-    expect([later.open(secret()), later.newestKey]).toEqual(['one', 'b']);
+    expect(later.open(secret())).toBe('one');
     machine.run(resealSecrets, { items: [{ ...place, version: 1, sealed: later.seal(secret(), 'one') }] });
     const last = secretsOf(consensus, machine.events, `b:${'n'.repeat(32)}`).values;
     expect(last.open(secret())).toBe('one');

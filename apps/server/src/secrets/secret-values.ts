@@ -1,12 +1,15 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { LRUCache } from 'lru-cache';
 import { reject, Rejected } from '../common/problems/rejected';
-import { kidOf, Sealing } from '../common/sealing';
+import { kidOf } from '../common/sealing';
 import { ENVIRONMENT } from '../common/settings/env';
 import type { Environment } from '../common/settings/env';
 import { ConsensusService } from '../consensus/consensus.service';
 import { DomainEvents } from '../consensus/domain-events';
 import type { StateView } from '../consensus/state/state';
+import { Keyring } from '../encryption/keyring';
+import { purposeOf } from './encrypted-secrets';
+import type { SecretPlace } from './encrypted-secrets';
 import { withValues } from './secret-references';
 import type { SecretEntity } from './secret.entity';
 import { secretPut } from './secret.events';
@@ -20,27 +23,15 @@ interface Referring extends MayUseSecrets {
   readonly content: string;
 }
 
-type SecretPlace = Pick<SecretEntity, 'projectId' | 'name' | 'version'>;
-
-/** What a value is encrypted for: elsewhere, or as another version, it cannot be opened. */
-const purposeOf = ({ projectId, name, version }: SecretPlace): string =>
-  JSON.stringify(['secret', projectId, name, version]);
-
 /** Enough for the entries of one batch. */
 const recentBytes = 32 * 1024 ** 2;
-
-const setKeys =
-  'Set SECRETS_KEYS, the same on all nodes: a name, a colon and at least 32 characters, such as a:$(openssl rand -hex 32).';
 
 /** Encrypts the values of secrets, and puts them into configs for services, which are the only ones to get them. */
 @Injectable()
 export class SecretValues {
-  readonly #sealing: Sealing | undefined;
-  /** The first one encrypts. */
-  readonly #kids: ReadonlySet<string>;
   readonly #longestContent: number;
   /** Rows never change: a new value is a new object. */
-  readonly #opened = new WeakMap<SecretEntity, string>();
+  readonly #opened = new WeakMap<SecretEntity, string | undefined>();
   readonly #filled = new WeakMap<Referring, Referring>();
   /** For whoever holds a config that has changed since, or is told of a change when the state is already ahead of it. */
   readonly #recent = new LRUCache<string, SecretEntity>({
@@ -51,53 +42,41 @@ export class SecretValues {
   constructor(
     private readonly consensus: ConsensusService,
     events: DomainEvents,
-    @Inject(ENVIRONMENT) { secretsKeys, maxContentBytes }: Pick<Environment, 'secretsKeys' | 'maxContentBytes'>,
+    private readonly keyring: Keyring,
+    @Inject(ENVIRONMENT) { maxContentBytes }: Pick<Environment, 'maxContentBytes'>,
   ) {
     this.#longestContent = maxContentBytes;
     events.on(secretPut, ({ payload: { secret, before } }) => {
       for (const row of [before, secret]) if (row?.sealed) this.#recent.set(purposeOf(row), row);
     });
-    if (secretsKeys) this.#sealing = new Sealing(secretsKeys);
-    this.#kids = new Set(secretsKeys?.map(({ kid }) => kid));
   }
 
   seal(place: SecretPlace, value: string): string {
-    return (this.#sealing ?? refuseWithoutKey(`This node has no key for secrets. ${setKeys}`)).seal(
-      value,
-      purposeOf(place),
-    );
+    return this.keyring.encrypt(value, purposeOf(place));
   }
 
-  /** Rejects if one of these configs refers to a secret of the project that this node has no key for. */
+  /** Rejects if one of these configs refers to a secret of the project that this node cannot decrypt. */
   requireKeys(projectId: string, referring: () => Iterable<MayUseSecrets>): void {
     const lost: SecretEntity[] = [];
     for (const { row } of this.consensus.state.of(secrets).walk('byProject', [projectId]))
-      if (row.sealed !== null && !this.#kids.has(kidOf(row.sealed))) lost.push(row);
+      if (row.sealed !== null && this.tryOpen(row) === undefined) lost.push(row);
     if (lost.length === 0) return;
     for (const config of referring()) {
       const used = versionsIn(config);
       const needed = lost.find(({ name }) => Object.hasOwn(used, name));
-      if (needed) refuseUnknownKey(needed);
+      if (needed) this.#refuseUndecryptable(needed);
     }
   }
 
-  /** The name of the key that encrypts; undefined without one. */
-  get newestKey(): string | undefined {
-    const [newest] = this.#kids;
-    return newest;
-  }
-
   open(secret: SecretEntity): string {
-    return this.tryOpen(secret) ?? refuseUnknownKey(secret);
+    return this.tryOpen(secret) ?? this.#refuseUndecryptable(secret);
   }
 
   /** Undefined without its key. */
   tryOpen(secret: SecretEntity): string | undefined {
-    const kept = this.#opened.get(secret);
-    if (kept !== undefined) return kept;
-    const value = this.#sealing?.open(secret.sealed ?? '', purposeOf(secret));
-    if (value !== undefined) this.#opened.set(secret, value);
-    return value;
+    if (!this.#opened.has(secret))
+      this.#opened.set(secret, this.keyring.decrypt(secret.sealed ?? '', purposeOf(secret)));
+    return this.#opened.get(secret);
   }
 
   /**
@@ -167,15 +146,17 @@ export class SecretValues {
     return secret ? this.open(secret) : reject('secret-not-found', `There is no secret ${JSON.stringify(name)} here.`);
   }
 
+  #refuseUndecryptable({ name, sealed }: SecretEntity): never {
+    const kid = kidOf(sealed ?? '');
+    const cause = this.keyring.keyIds.some((key) => key.kid === kid)
+      ? 'which has a different value in SECRETS_KEYS of this node'
+      : 'which SECRETS_KEYS of this node does not have';
+    const detail = `The secret ${name} is encrypted with the key ${JSON.stringify(kid)}, ${cause}.`;
+    return reject('secrets-key-missing', { detail, retryAfterSeconds: 30 });
+  }
+
   #refuseLength(): never {
     const allowed = `MAX_CONTENT_BYTES allows ${this.#longestContent} bytes`;
     return reject('payload-too-large', `The content is too long with the values of its secrets: ${allowed}.`);
   }
 }
-
-const refuseUnknownKey = ({ name, sealed }: SecretEntity): never =>
-  refuseWithoutKey(
-    `The secret ${name} is encrypted with the key ${JSON.stringify(kidOf(sealed ?? ''))}, which SECRETS_KEYS of this node does not have.`,
-  );
-
-const refuseWithoutKey = (detail: string): never => reject('secrets-key-missing', { detail, retryAfterSeconds: 30 });

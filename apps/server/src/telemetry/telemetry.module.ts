@@ -4,6 +4,7 @@ import { MirrorModule } from '../mirror/mirror.module';
 import { ReadModule } from '../read/read.module';
 import { WebhooksModule } from '../webhooks/webhooks.module';
 import { CommandMetrics } from './command-metrics';
+import { EncryptionMetrics } from './encryption-metrics';
 import { HttpMetrics } from './http-metrics';
 import { MemberMetrics } from './member-metrics';
 import { Metrics } from './metrics';
@@ -16,6 +17,16 @@ import { TracingEnd } from './tracing/tracing-end';
 @Module({
   imports: [ClusterModule, MirrorModule, ReadModule, WebhooksModule],
   controllers: [MetricsController],
-  providers: [Metrics, HttpMetrics, StateMetrics, CommandMetrics, TracingEnd, NodeMetrics, MemberMetrics, MetricsPush],
+  providers: [
+    Metrics,
+    HttpMetrics,
+    StateMetrics,
+    CommandMetrics,
+    TracingEnd,
+    NodeMetrics,
+    MemberMetrics,
+    EncryptionMetrics,
+    MetricsPush,
+  ],
 })
 export class TelemetryModule {}

@@ -84,7 +84,7 @@ export const providerSettings = {
     parse: parseNamedSecrets,
     secret: true,
     meaning:
-      'Encrypt the secrets that configs refer to, and refresh tokens of the OpenID provider. Without a value there are no such secrets, and the tokens get a key derived from that of access tokens. The first encrypts, all decrypt. The same on all members.',
+      'Keys that encrypt secrets, SSO refresh tokens and chat webhook URLs. The first encrypts once all nodes have it; all decrypt. Set the same value on all nodes. Without it, a single node generates DATA_DIR/secrets-keys, and a cluster cannot store secrets.',
   }),
 } as const;
 

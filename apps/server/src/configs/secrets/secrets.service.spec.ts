@@ -23,7 +23,8 @@ async function aProject(schema: JsonValue) {
   const consensus = Object.create(consensusOf(machine), everyVersion) as ConsensusService;
   const environment = parseEnvironment({});
   const checks = new SchemaChecks(consensus, validator, new HeldSchemas(consensus, machine.events), environment);
-  const secrets = new SecretsService(consensus, secretsOf(consensus, machine.events).values, checks, environment);
+  const keys = { recheckRefusal: () => Promise.resolve() };
+  const secrets = new SecretsService(consensus, secretsOf(consensus, machine.events).values, keys, checks, environment);
   const { schemas, configs, changes } = services(machine);
   const { id: schemaId } = await schemas.create(named('any', schema), aContext());
   const refused = (change: Promise<unknown>): Promise<Rejected> =>

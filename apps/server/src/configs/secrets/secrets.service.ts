@@ -11,6 +11,7 @@ import type { Environment } from '../../common/settings/env';
 import { Slices } from '../../common/slices';
 import { ConsensusService } from '../../consensus/consensus.service';
 import { encodeKey } from '../../consensus/state/table-definition';
+import { KeyComparison } from '../../encryption/key-comparison';
 import { actorName } from '../../roles/actor-name.rules';
 import { proposeChecked } from '../../schemas/checked-proposal';
 import { SchemaChecks } from '../../schemas/schema-checks';
@@ -40,6 +41,7 @@ export class SecretsService {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly values: SecretValues,
+    @Inject(KeyComparison) private readonly keys: Pick<KeyComparison, 'recheckRefusal'>,
     private readonly checks: SchemaChecks,
     @Inject(ENVIRONMENT) private readonly environment: Pick<Environment, 'maxResponseBytes'>,
   ) {}
@@ -64,6 +66,7 @@ export class SecretsService {
     this.consensus.requireUnderstood(putSecret);
     requireName(place.name);
     requireValue(value);
+    await this.keys.recheckRefusal();
     const prepare = async () => {
       const { state, appliedIndex: checkedIndex } = this.consensus;
       const version = (state.of(secrets).get(place.projectId, place.name)?.version ?? 0) + 1;

@@ -1,0 +1,136 @@
+import { listNames } from '../common/problems/list-names';
+import type { KeyId } from './node-keys';
+
+export interface Undecryptable {
+  readonly noun: string;
+  readonly kid: string;
+  readonly count: number;
+}
+
+/** What a node tells the others about its keys. */
+export interface KeyReport {
+  /** The preferred key first. */
+  readonly keys: readonly KeyId[];
+  /** The keys that decrypt at least one stored value. */
+  readonly inUse: readonly KeyId[];
+  readonly undecryptable: readonly Undecryptable[];
+}
+
+export interface ClusterKeys {
+  /** By node ID, for the members that responded. */
+  readonly reports: ReadonlyMap<string, KeyReport>;
+  readonly members: readonly { readonly nodeId: string; readonly role: 'voter' | 'learner' }[];
+  /** Whether members may still run a release that does not report its keys. */
+  readonly isUpgrading: boolean;
+}
+
+export type KeyChoice =
+  | { readonly key: KeyId; readonly refusal?: never }
+  | { readonly key?: never; readonly refusal: string };
+
+const noKey =
+  'This node has no encryption key. Set SECRETS_KEYS to the same value on all nodes: a name, a colon and at least 32 characters, such as a:$(openssl rand -hex 32).';
+
+export const chooseAlone = ([key]: readonly KeyId[]): KeyChoice => (key ? { key } : { refusal: noKey });
+
+const includes = (keys: readonly KeyId[], { kid, fingerprint }: KeyId): boolean =>
+  keys.some((key) => key.kid === kid && key.fingerprint === fingerprint);
+
+/** Whether the node has a different value under the name of this key. */
+const contradicts = ({ keys }: KeyReport, key: KeyId): boolean =>
+  !includes(keys, key) && keys.some(({ kid }) => kid === key.kid);
+
+const nodesWhere = ({ reports }: ClusterKeys, test: (report: KeyReport, nodeId: string) => boolean): string[] =>
+  [...reports].flatMap(([nodeId, report]) => (test(report, nodeId) ? [nodeId] : [])).sort();
+
+function isMajority({ members }: ClusterKeys, nodeIds: readonly string[]): boolean {
+  const voters = members.filter(({ role }) => role === 'voter');
+  return 2 * voters.filter(({ nodeId }) => nodeIds.includes(nodeId)).length > voters.length;
+}
+
+/** The nodes that decrypt everything that this one does, and more. */
+function betterNodes(cluster: ClusterKeys, own: KeyReport): readonly string[] {
+  if (own.undecryptable.length === 0) return [];
+  return nodesWhere(
+    cluster,
+    (other) =>
+      own.inUse.every((key) => includes(other.keys, key)) && other.inUse.some((key) => !includes(own.keys, key)),
+  );
+}
+
+/**
+ * Why a node should get no traffic and must not encrypt; undefined if it may. Stored values decide which node is
+ * misconfigured, and otherwise the majority does. A key that every node lacks excludes none, because no node would be left.
+ */
+export function exclusionOf(cluster: ClusterKeys, own: KeyReport): string | undefined {
+  const better = betterNodes(cluster, own);
+  if (better.length > 0) return `Stored values need a key that this node lacks and that is on ${listNames(better)}.`;
+  const holdersOf = (key: KeyId): readonly string[] =>
+    nodesWhere(cluster, (other) => includes(other.keys, key) && betterNodes(cluster, other).length === 0);
+  const all = [...cluster.reports.values()].flatMap(({ keys }) => keys);
+  const distinct = new Map(all.map((key) => [`${key.kid}:${key.fingerprint}`, key]));
+  const agreed = [...distinct.values()].filter((key) => isMajority(cluster, holdersOf(key)));
+  // A typo in a key that is only being rolled out does not keep the node from serving.
+  const isServing = own.undecryptable.length === 0 && agreed.some((key) => includes(own.keys, key));
+  const contradicted = isServing ? undefined : agreed.find((key) => contradicts(own, key));
+  if (!contradicted) return undefined;
+  return `Key "${contradicted.kid}" in SECRETS_KEYS has a different value on this node than on ${listNames(holdersOf(contradicted))}.`;
+}
+
+/**
+ * The first key of a node that is safe to encrypt with:
+ *
+ * - a key that every member has, or
+ * - a key that already encrypts stored values, so that writes go on while a member is down, or
+ * - while no key is in use, a key that a majority has and no responding member lacks.
+ *
+ * Excluded nodes do not block the last two. They do block a rotation, which can wait.
+ */
+export function chooseKey(cluster: ClusterKeys, own: KeyReport): KeyChoice {
+  const [preferred] = own.keys;
+  if (!preferred) return { refusal: noKey };
+  const exclusion = exclusionOf(cluster, own);
+  if (exclusion !== undefined) return { refusal: `${exclusion} Use another node, and correct SECRETS_KEYS here.` };
+  const silent = silentMembers(cluster);
+  const isSafe = (key: KeyId): boolean => {
+    const lacking = [...cluster.reports.values()].filter(({ keys }) => !includes(keys, key));
+    if (lacking.length === 0 && silent.length === 0) return true;
+    const serving = lacking.filter((other) => exclusionOf(cluster, other) === undefined);
+    // A node that lacks a key in use and has not noticed is still catching up, and will be excluded.
+    if (includes(own.inUse, key)) return serving.every(({ undecryptable }) => undecryptable.length === 0);
+    if (own.inUse.length > 0 || serving.length > 0) return false;
+    const holders = nodesWhere(cluster, ({ keys }) => includes(keys, key));
+    // Older releases cannot confirm a key, and the first secret must not have to wait for the end of an upgrade.
+    const assumed = cluster.isUpgrading && own.undecryptable.length === 0 ? silent : [];
+    return isMajority(cluster, [...holders, ...assumed]);
+  };
+  const key = own.keys.find(isSafe);
+  if (key) return { key };
+  const reason = differenceIn(cluster, preferred) ?? describeSilence(cluster, preferred);
+  return { refusal: `No key is safe to encrypt with. ${reason}` };
+}
+
+const silentMembers = ({ members, reports }: ClusterKeys): readonly string[] =>
+  members.map(({ nodeId }) => nodeId).filter((nodeId) => !reports.has(nodeId));
+
+export const describeSilence = (cluster: ClusterKeys, { kid }: KeyId): string =>
+  `Key "${kid}" is not confirmed by ${listNames(silentMembers(cluster))} (unreachable, or not upgraded yet).`;
+
+function differenceIn(cluster: ClusterKeys, key: KeyId): string | undefined {
+  const different = nodesWhere(cluster, (other) => contradicts(other, key));
+  const missing = nodesWhere(cluster, ({ keys }) => keys.every(({ kid }) => kid !== key.kid));
+  const parts = [
+    ...(different.length > 0 ? [`has a different value on ${listNames(different)}`] : []),
+    ...(missing.length > 0 ? [`is missing on ${listNames(missing)}`] : []),
+  ];
+  if (parts.length === 0) return undefined;
+  return `Key "${key.kid}" ${parts.join(' and ')}. Set SECRETS_KEYS to the same value on all nodes.`;
+}
+
+/** How the keys of a node disagree with the others. A spare key that only some nodes have is a normal rotation step. */
+export function mismatchOf(cluster: ClusterKeys, own: KeyReport): string | undefined {
+  const disputed = own.keys.filter(
+    (key, index) => index === 0 || nodesWhere(cluster, (other) => contradicts(other, key)).length > 0,
+  );
+  return disputed.map((key) => differenceIn(cluster, key)).find((difference) => difference !== undefined);
+}

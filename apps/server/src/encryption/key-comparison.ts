@@ -1,0 +1,186 @@
+import { Inject, Injectable } from '@nestjs/common';
+import type { OnApplicationBootstrap, OnModuleDestroy, OnModuleInit } from '@nestjs/common';
+import { PeerError } from '@config-guardian/raft-node';
+import { PinoLogger } from 'nestjs-pino';
+import { Sealing } from '../common/sealing';
+import { ENVIRONMENT } from '../common/settings/env';
+import type { Environment } from '../common/settings/env';
+import { sharedSecrets } from '../common/settings/shared-secrets';
+import { CommandRegistry } from '../consensus/command.registry';
+import { ConsensusNode } from '../consensus/consensus-node';
+import { PeerNetwork } from '../consensus/peers/peer-network';
+import { chooseKey, describeSilence, exclusionOf, mismatchOf } from './key-agreement.rules';
+import type { ClusterKeys, KeyReport } from './key-agreement.rules';
+import { describeUndecryptable, KeyInventory } from './key-inventory';
+import type { KeyUsage } from './key-inventory';
+import { Keyring } from './keyring';
+
+const keysMethod = 'cluster/keys';
+const intervalMs = 2_000;
+/** Until the node has caught up and compared its keys once. It is not ready before that. */
+const startIntervalMs = 50;
+const timeoutMs = 1_000;
+/** A report outlives a few missed responses, so that readiness does not flap. */
+const reportTtlMs = 10_000;
+/** The cluster version from which every member reports its keys. */
+const reportedSince = 4;
+
+export const keyStates = ['ok', 'mismatch', 'cannot-decrypt', 'unknown'] as const;
+
+export interface KeyStatus {
+  readonly status: (typeof keyStates)[number];
+  readonly detail: string;
+  /** The names of the node's keys, the preferred one first. */
+  readonly keys: readonly string[];
+  /** Whether clients are better served by other nodes. */
+  readonly isExcluded: boolean;
+}
+
+/** Checks that this node can decrypt the stored values, compares its keys with the others, and picks the one to encrypt with. */
+@Injectable()
+export class KeyComparison implements OnModuleInit, OnApplicationBootstrap, OnModuleDestroy {
+  readonly #inventory: KeyInventory;
+  readonly #received = new Map<string, { readonly report: KeyReport; readonly at: number }>();
+  #usage: (KeyUsage & { readonly index: number }) | undefined;
+  #cluster: ClusterKeys | undefined;
+  #comparing: Promise<void> | undefined;
+  #timer: NodeJS.Timeout | undefined;
+  #isStopped = false;
+  #logged: string | undefined;
+
+  constructor(
+    private readonly node: ConsensusNode,
+    private readonly network: PeerNetwork,
+    private readonly keyring: Keyring,
+    private readonly logger: PinoLogger,
+    registry: CommandRegistry,
+    @Inject(ENVIRONMENT) settings: Pick<Environment, 'jwtSecrets' | 'clusterSecrets' | 'dataDir'>,
+  ) {
+    this.#inventory = new KeyInventory(registry.encryptedColumns, keyring, new Sealing(sharedSecrets(settings)));
+  }
+
+  /** Undefined until the state has been checked once. */
+  get usage(): KeyUsage | undefined {
+    return this.#usage;
+  }
+
+  /** The status of this node, which is `unknown` until the first comparison. */
+  get own(): KeyStatus {
+    return this.statusOf(this.network.identity.nodeId);
+  }
+
+  get hasMismatch(): boolean {
+    return this.#cluster !== undefined && mismatchOf(this.#cluster, this.#ownReport()) !== undefined;
+  }
+
+  onModuleInit(): void {
+    this.network.on(keysMethod, async (): Promise<KeyReport> => {
+      if (!this.node.isStarted) throw new PeerError('not-ready', 'this node is starting');
+      await this.#takeInventory();
+      return this.#ownReport();
+    });
+  }
+
+  onApplicationBootstrap(): void {
+    this.node.started.then(
+      () => this.#compareAndSchedule(),
+      () => undefined,
+    );
+  }
+
+  onModuleDestroy(): void {
+    this.#isStopped = true;
+    clearTimeout(this.#timer);
+  }
+
+  statusOf(nodeId: string): KeyStatus {
+    const cluster = this.#cluster;
+    const report = cluster?.reports.get(nodeId);
+    if (!cluster || !report) {
+      const detail = cluster
+        ? 'The node is unreachable, or runs a release that does not report its keys.'
+        : 'The keys have not been checked yet.';
+      return { status: 'unknown', detail, keys: [], isExcluded: false };
+    }
+    const exclusion = exclusionOf(cluster, report);
+    const common = { keys: report.keys.map(({ kid }) => kid), isExcluded: exclusion !== undefined };
+    const failure = describeUndecryptable(report.undecryptable, report.keys);
+    if (failure !== undefined) return { ...common, status: 'cannot-decrypt', detail: failure };
+    const mismatch = mismatchOf(cluster, report);
+    // A node is not blamed for the keys of an excluded one.
+    const serving = [...cluster.reports].filter(([, other]) => exclusionOf(cluster, other) === undefined);
+    const isOwnFault = exclusion !== undefined || mismatchOf({ ...cluster, reports: new Map(serving) }, report);
+    if (mismatch !== undefined && isOwnFault) return { ...common, status: 'mismatch', detail: mismatch };
+    return { ...common, status: 'ok', detail: describeUse(cluster, report) };
+  }
+
+  /** Compares now instead of at the next interval. Concurrent callers share one round. */
+  compare(): Promise<void> {
+    return (this.#comparing ??= this.#compare().finally(() => (this.#comparing = undefined)));
+  }
+
+  /** Call before encrypting: a refusal may rest on reports from before another node was restarted. */
+  async recheckRefusal(): Promise<void> {
+    if (this.keyring.hasKeys && !this.keyring.choice.key) await this.compare();
+  }
+
+  async #compareAndSchedule(): Promise<void> {
+    await this.compare();
+    if (this.#isStopped) return;
+    this.#timer = setTimeout(() => void this.#compareAndSchedule(), this.#cluster ? intervalMs : startIntervalMs);
+    this.#timer.unref();
+  }
+
+  async #compare(): Promise<void> {
+    // Before the first confirmation, the state may lack the values that would reveal a wrong key.
+    if (!this.node.isStarted || (this.network.hasPeers && !this.node.barrier.wasConfirmed)) return;
+    const { members } = this.node.log.status();
+    const { nodeId: ownId } = this.network.identity;
+    const others = members.map(({ nodeId }) => nodeId).filter((nodeId) => nodeId !== ownId);
+    await Promise.all(others.map((nodeId) => this.#ask(nodeId)));
+    await this.#takeInventory();
+    for (const [nodeId, { at }] of this.#received)
+      if (!others.includes(nodeId) || performance.now() - at > reportTtlMs) this.#received.delete(nodeId);
+    const own = this.#ownReport();
+    const reports = new Map(Array.from(this.#received, ([nodeId, { report }]) => [nodeId, report])).set(ownId, own);
+    this.#cluster = { reports, members, isUpgrading: this.node.machine.state.clusterVersion < reportedSince };
+    this.keyring.choice = chooseKey(this.#cluster, own);
+    this.#log(mismatchOf(this.#cluster, own));
+  }
+
+  async #ask(nodeId: string): Promise<void> {
+    const report = await this.network.ask<KeyReport>(nodeId, keysMethod, {}, timeoutMs).catch(() => undefined);
+    if (report) this.#received.set(nodeId, { report, at: performance.now() });
+  }
+
+  async #takeInventory(): Promise<void> {
+    const { state, position } = this.node.machine;
+    if (this.#usage?.index === position.index) return;
+    this.#usage = { ...(await this.#inventory.take(state)), index: position.index };
+  }
+
+  #ownReport(): KeyReport {
+    const inUse = [...(this.#usage?.decryptable.keys() ?? [])];
+    return { keys: this.keyring.keyIds, inUse, undecryptable: this.#usage?.undecryptable ?? [] };
+  }
+
+  /** Logs each change of the status once. */
+  #log(mismatch: string | undefined): void {
+    const { status, detail, isExcluded } = this.own;
+    const isFailing = isExcluded || status === 'cannot-decrypt';
+    const message = `encryption keys: ${isFailing ? detail : (mismatch ?? detail)}`;
+    if (message === this.#logged) return;
+    this.#logged = message;
+    const level = isFailing ? 'error' : mismatch === undefined ? 'info' : 'warn';
+    this.logger[level]({ keys: this.keyring.keyIds }, message);
+  }
+}
+
+function describeUse(cluster: ClusterKeys, report: KeyReport): string {
+  const [preferred] = report.keys;
+  if (!preferred) return 'SECRETS_KEYS is not set, so secrets cannot be stored.';
+  const names = report.inUse.map(({ kid }) => `"${kid}"`).sort();
+  const use = names.length === 0 ? 'No stored value is encrypted.' : `Keys in use: ${names.join(', ')}.`;
+  const isWaiting = chooseKey(cluster, report).key !== preferred;
+  return isWaiting ? `${use} ${mismatchOf(cluster, report) ?? describeSilence(cluster, preferred)}` : use;
+}

@@ -1,0 +1,71 @@
+import { listNames } from '../common/problems/list-names';
+import { kidOf } from '../common/sealing';
+import type { Sealing } from '../common/sealing';
+import { Slices } from '../common/slices';
+import type { Ciphertext, EncryptedColumn } from '../consensus/encrypted-column';
+import type { StateView } from '../consensus/state/state';
+import type { Undecryptable } from './key-agreement.rules';
+import type { Keyring } from './keyring';
+import type { KeyId } from './node-keys';
+
+export interface KeyUsage {
+  /** How many stored values each key of this node decrypts. Unused keys are left out. */
+  readonly decryptable: ReadonlyMap<KeyId, number>;
+  readonly undecryptable: readonly Undecryptable[];
+}
+
+/** The key that decrypts a row, the name of the key that is missing for it, or null if it needs none. */
+type RowKey = KeyId | string | null;
+
+/** Finds out which stored values this node can decrypt, by decrypting them: a key's name says nothing about its value. */
+export class KeyInventory {
+  /** Rows are immutable, so each is decrypted only once. */
+  readonly #checked = new WeakMap<object, RowKey>();
+
+  /** Values that `fallback` decrypts do not depend on SECRETS_KEYS. */
+  constructor(
+    private readonly columns: readonly EncryptedColumn[],
+    private readonly keyring: Keyring,
+    private readonly fallback?: Sealing,
+  ) {}
+
+  async take(state: StateView): Promise<KeyUsage> {
+    const decryptable = new Map<KeyId, number>();
+    const undecryptable: Undecryptable[] = [];
+    const slices = new Slices();
+    for (const column of this.columns) {
+      const missing = new Map<string, number>();
+      // Copied, because the state changes between slices.
+      for (const row of [...column.rows(state)]) {
+        if (!this.#checked.has(row)) this.#checked.set(row, this.#keyOf(column.ciphertextOf(row)));
+        const key = this.#checked.get(row);
+        if (typeof key === 'string') missing.set(key, (missing.get(key) ?? 0) + 1);
+        else if (key) decryptable.set(key, (decryptable.get(key) ?? 0) + 1);
+        if (slices.isOver) await slices.next();
+      }
+      for (const [kid, count] of missing) undecryptable.push({ noun: column.noun, kid, count });
+    }
+    return { decryptable, undecryptable };
+  }
+
+  #keyOf(ciphertext: Ciphertext | undefined): RowKey {
+    if (!ciphertext) return null;
+    const { sealed, purpose } = ciphertext;
+    return (
+      this.keyring.keyOf(ciphertext) ?? (this.fallback?.open(sealed, purpose) === undefined ? kidOf(sealed) : null)
+    );
+  }
+}
+
+/** Says what a node with these keys cannot decrypt and how to fix it. Undefined if it can decrypt everything. */
+export function describeUndecryptable(values: readonly Undecryptable[], keys: readonly KeyId[]): string | undefined {
+  if (values.length === 0) return undefined;
+  const parts = values.map(({ noun, kid, count }) => {
+    const cause = keys.some((key) => key.kid === kid) ? 'has a different value' : 'is missing';
+    return `${count} ${noun}${count === 1 ? '' : 's'} (key "${kid}" ${cause})`;
+  });
+  const hint = values.some(({ kid }) => kid.startsWith('generated-'))
+    ? ' A generated key is in DATA_DIR/secrets-keys of the node that created it.'
+    : '';
+  return `Cannot decrypt ${listNames(parts)}. Put the right key into SECRETS_KEYS and restart the node.${hint}`;
+}

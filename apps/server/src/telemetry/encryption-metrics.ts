@@ -1,0 +1,20 @@
+import { Injectable } from '@nestjs/common';
+import { KeyComparison } from '../encryption/key-comparison';
+import { Metrics } from './metrics';
+
+/** The state of this node's SECRETS_KEYS. */
+@Injectable()
+export class EncryptionMetrics {
+  constructor(metrics: Metrics, keys: KeyComparison) {
+    metrics.gauge(
+      'undecryptable_values',
+      'Stored secrets, SSO refresh tokens and webhook URLs that this node cannot decrypt with its SECRETS_KEYS.',
+      () => keys.usage?.undecryptable.reduce((sum, { count }) => sum + count, 0),
+    );
+    metrics.gauge(
+      'encryption_key_mismatch',
+      'Is 1 while another member lacks the preferred key of this node, or has a different value for one of its keys.',
+      () => Number(keys.hasMismatch),
+    );
+  }
+}
