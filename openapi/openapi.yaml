@@ -6025,7 +6025,7 @@ paths:
       tags:
         - Requests
     put:
-      description: Another content, time or title. All approvals are void, and a rejected request is open again. Its authors.
+      description: Another content, time or title. All approvals are void, and a rejected request is open again. For its authors, if they could make all of its changes. At most 100 edits.
       operationId: editRequest
       parameters:
         - name: requestId
@@ -6136,7 +6136,7 @@ paths:
                 code: request-timeout
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "409":
-          description: "`request-changed`: The request was edited. `request-closed`: The request is closed. `request-not-ready`: The request cannot be published now. `too-many-requests`: Too many requests wait in the project. `not-an-environment`: The project is no environment. `version-conflict`: Somebody else was faster. `key-taken`: The key is taken. `too-many-secrets`: There are too many secrets, or too many configs with the same one."
+          description: "`request-changed`: The request was edited. `request-closed`: The request is closed. `request-not-ready`: The request cannot be published now. `too-many-requests`: Too many requests wait in the project. `not-an-environment`: The project is no environment. `version-conflict`: Somebody else was faster. `key-taken`: The key is taken. `too-many-secrets`: There are too many secrets, or too many configs with the same one. `too-many-edits`: The change request was edited too often."
           content:
             application/problem+json:
               schema:
@@ -6726,7 +6726,7 @@ paths:
         - Requests
   /v1/requests/{requestId}/withdraw:
     post:
-      description: Its authors, and administrators of all its projects.
+      description: For its authors, and administrators of all its projects. A limited API token must be able to make all of its changes.
       operationId: withdrawRequest
       parameters:
         - name: requestId
@@ -7066,7 +7066,7 @@ paths:
                 code: request-timeout
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "409":
-          description: "`request-changed`: The request was edited. `request-closed`: The request is closed. `request-not-ready`: The request cannot be published now. `too-many-requests`: Too many requests wait in the project. `not-an-environment`: The project is no environment. `version-conflict`: Somebody else was faster. `key-taken`: The key is taken. `too-many-secrets`: There are too many secrets, or too many configs with the same one."
+          description: "`request-changed`: The request was edited. `request-closed`: The request is closed. `request-not-ready`: The request cannot be published now. `too-many-requests`: Too many requests wait in the project. `not-an-environment`: The project is no environment. `version-conflict`: Somebody else was faster. `key-taken`: The key is taken. `too-many-secrets`: There are too many secrets, or too many configs with the same one. `too-many-edits`: The change request was edited too often."
           content:
             application/problem+json:
               schema:
@@ -8189,18 +8189,18 @@ paths:
                 code: request-timeout
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "409":
-          description: "`not-an-environment`: The project is no environment. `version-conflict`: Somebody else was faster. `key-taken`: The key is taken. `too-many-secrets`: There are too many secrets, or too many configs with the same one."
+          description: "`too-many-emergencies`: Too many of your emergency changes are unacknowledged. `not-an-environment`: The project is no environment. `version-conflict`: Somebody else was faster. `key-taken`: The key is taken. `too-many-secrets`: There are too many secrets, or too many configs with the same one."
           content:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/ProblemDto"
               example:
-                type: /problems/not-an-environment
-                title: The project is no environment
+                type: /problems/too-many-emergencies
+                title: Too many of your emergency changes are unacknowledged
                 status: 409
-                detail: Only an environment is promoted to, and only it has overrides. POST .../environments makes one; GET /v1/projects?include=environments lists them.
+                detail: Ask another editor to acknowledge some of them, or to make this change.
                 instance: /v1/...
-                code: not-an-environment
+                code: too-many-emergencies
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "413":
           description: "`payload-too-large`: The body is too large."
@@ -8752,18 +8752,18 @@ paths:
                 code: request-timeout
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "409":
-          description: "`version-conflict`: Somebody else was faster. `key-taken`: The key is taken. `too-many-secrets`: There are too many secrets, or too many configs with the same one."
+          description: "`too-many-emergencies`: Too many of your emergency changes are unacknowledged. `version-conflict`: Somebody else was faster. `key-taken`: The key is taken. `too-many-secrets`: There are too many secrets, or too many configs with the same one."
           content:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/ProblemDto"
               example:
-                type: /problems/version-conflict
-                title: Somebody else was faster
+                type: /problems/too-many-emergencies
+                title: Too many of your emergency changes are unacknowledged
                 status: 409
-                detail: 'The resource is no longer what the request expects (409 for expectedVersion, 412 for If-Match). "currentVersion" of a config or a schema, and with 412 the header ETag, is what it is now: read it, merge your change and try again.'
+                detail: Ask another editor to acknowledge some of them, or to make this change.
                 instance: /v1/...
-                code: version-conflict
+                code: too-many-emergencies
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "413":
           description: "`payload-too-large`: The body is too large."
@@ -9147,18 +9147,18 @@ paths:
                 code: request-timeout
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "409":
-          description: "`version-conflict`: Somebody else was faster. `key-taken`: The key is taken. `too-many-secrets`: There are too many secrets, or too many configs with the same one."
+          description: "`too-many-emergencies`: Too many of your emergency changes are unacknowledged. `version-conflict`: Somebody else was faster. `key-taken`: The key is taken. `too-many-secrets`: There are too many secrets, or too many configs with the same one."
           content:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/ProblemDto"
               example:
-                type: /problems/version-conflict
-                title: Somebody else was faster
+                type: /problems/too-many-emergencies
+                title: Too many of your emergency changes are unacknowledged
                 status: 409
-                detail: 'The resource is no longer what the request expects (409 for expectedVersion, 412 for If-Match). "currentVersion" of a config or a schema, and with 412 the header ETag, is what it is now: read it, merge your change and try again.'
+                detail: Ask another editor to acknowledge some of them, or to make this change.
                 instance: /v1/...
-                code: version-conflict
+                code: too-many-emergencies
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "413":
           description: "`payload-too-large`: The body is too large."
@@ -9596,18 +9596,18 @@ paths:
                 code: request-timeout
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "409":
-          description: "`key-taken`: The key is taken. `too-many-secrets`: There are too many secrets, or too many configs with the same one."
+          description: "`too-many-emergencies`: Too many of your emergency changes are unacknowledged. `key-taken`: The key is taken. `too-many-secrets`: There are too many secrets, or too many configs with the same one."
           content:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/ProblemDto"
               example:
-                type: /problems/key-taken
-                title: The key is taken
+                type: /problems/too-many-emergencies
+                title: Too many of your emergency changes are unacknowledged
                 status: 409
-                detail: The project already has a config with this key. Update it instead.
+                detail: Ask another editor to acknowledge some of them, or to make this change.
                 instance: /v1/...
-                code: key-taken
+                code: too-many-emergencies
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "413":
           description: "`payload-too-large`: The body is too large."
@@ -10032,18 +10032,18 @@ paths:
                 code: request-timeout
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "409":
-          description: "`version-conflict`: Somebody else was faster. `too-many-secrets`: There are too many secrets, or too many configs with the same one."
+          description: "`too-many-emergencies`: Too many of your emergency changes are unacknowledged. `version-conflict`: Somebody else was faster. `too-many-secrets`: There are too many secrets, or too many configs with the same one."
           content:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/ProblemDto"
               example:
-                type: /problems/version-conflict
-                title: Somebody else was faster
+                type: /problems/too-many-emergencies
+                title: Too many of your emergency changes are unacknowledged
                 status: 409
-                detail: 'The resource is no longer what the request expects (409 for expectedVersion, 412 for If-Match). "currentVersion" of a config or a schema, and with 412 the header ETag, is what it is now: read it, merge your change and try again.'
+                detail: Ask another editor to acknowledge some of them, or to make this change.
                 instance: /v1/...
-                code: version-conflict
+                code: too-many-emergencies
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "412":
           description: "`version-conflict`: Somebody else was faster."
@@ -10332,18 +10332,18 @@ paths:
                 code: request-timeout
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "409":
-          description: "`version-conflict`: Somebody else was faster."
+          description: "`too-many-emergencies`: Too many of your emergency changes are unacknowledged. `version-conflict`: Somebody else was faster."
           content:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/ProblemDto"
               example:
-                type: /problems/version-conflict
-                title: Somebody else was faster
+                type: /problems/too-many-emergencies
+                title: Too many of your emergency changes are unacknowledged
                 status: 409
-                detail: 'The resource is no longer what the request expects (409 for expectedVersion, 412 for If-Match). "currentVersion" of a config or a schema, and with 412 the header ETag, is what it is now: read it, merge your change and try again.'
+                detail: Ask another editor to acknowledge some of them, or to make this change.
                 instance: /v1/...
-                code: version-conflict
+                code: too-many-emergencies
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "412":
           description: "`version-conflict`: Somebody else was faster."
@@ -11625,18 +11625,18 @@ paths:
                 code: request-timeout
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "409":
-          description: "`version-conflict`: Somebody else was faster. `too-many-secrets`: There are too many secrets, or too many configs with the same one."
+          description: "`too-many-emergencies`: Too many of your emergency changes are unacknowledged. `version-conflict`: Somebody else was faster. `too-many-secrets`: There are too many secrets, or too many configs with the same one."
           content:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/ProblemDto"
               example:
-                type: /problems/version-conflict
-                title: Somebody else was faster
+                type: /problems/too-many-emergencies
+                title: Too many of your emergency changes are unacknowledged
                 status: 409
-                detail: 'The resource is no longer what the request expects (409 for expectedVersion, 412 for If-Match). "currentVersion" of a config or a schema, and with 412 the header ETag, is what it is now: read it, merge your change and try again.'
+                detail: Ask another editor to acknowledge some of them, or to make this change.
                 instance: /v1/...
-                code: version-conflict
+                code: too-many-emergencies
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "412":
           description: "`version-conflict`: Somebody else was faster."
@@ -21749,7 +21749,7 @@ paths:
                 code: request-timeout
                 requestId: 5c0ee6b2-9a51-4b0a-8f0f-3f6f0a7f6a11
         "409":
-          description: "`import-differs`: The file differs from what is here. `schema-id-taken`: Another schema has this $id. `too-many-secrets`: There are too many secrets, or too many configs with the same one. `key-taken`: The key is taken. `version-conflict`: Somebody else was faster."
+          description: "`import-differs`: The file differs from what is here. `too-many-emergencies`: Too many of your emergency changes are unacknowledged. `schema-id-taken`: Another schema has this $id. `too-many-secrets`: There are too many secrets, or too many configs with the same one. `key-taken`: The key is taken. `version-conflict`: Somebody else was faster."
           content:
             application/problem+json:
               schema:
@@ -25481,7 +25481,7 @@ components:
           items:
             type: string
         authors:
-          description: Whoever left it, and those whose work it brings.
+          description: The user who opened it, and co-authors who have a role in one of its projects.
           type: array
           items:
             $ref: "#/components/schemas/PersonDto"
@@ -25944,7 +25944,7 @@ components:
           items:
             type: string
         authors:
-          description: Whoever left it, and those whose work it brings.
+          description: The user who opened it, and co-authors who have a role in one of its projects.
           type: array
           items:
             $ref: "#/components/schemas/PersonDto"

@@ -57,6 +57,7 @@ describe('a problem document', () => {
       'e2e/api/change-requests.suite.ts': [
         ...['approval-required', 'request-changed', 'request-closed', 'request-not-ready'],
       ],
+      'e2e/operation/request-access.suite.ts': ['too-many-edits', 'too-many-emergencies'],
       'e2e/access/permission-matrix.suite.ts': ['request-not-found'],
       '../apps/server/src/requests/request.rules.spec.ts': ['too-many-requests'],
       'e2e/company-account-rules.e2e-spec.ts': ['provider-away'],

@@ -56,6 +56,22 @@ export function* requestsOf(state: StateView, projectId: string): Generator<Chan
   }
 }
 
+/** Per user and project, so that a runaway script does not keep anybody else from making an emergency change. */
+const maxUnacknowledged = 500;
+
+/** Unacknowledged emergencies stay in memory. Called before proposing, because the released commands have no limit. */
+export function requireRoomForEmergency(state: StateView, { actorId }: Caller, projectId: string): void {
+  if (!protectionOf(state, projectId)) return;
+  let count = 0;
+  for (const { emergency, createdBy } of requestsOf(state, projectId))
+    if (emergency !== null && createdBy === actorId) count += 1;
+  if (count >= maxUnacknowledged)
+    reject(
+      'too-many-emergencies',
+      `${count} of your emergency changes in this project are unacknowledged. Ask another editor to acknowledge some (cg approve ID), or to make this change.`,
+    );
+}
+
 /** For whoever sees none of its projects there is no such request. */
 export function requireRequest(state: StateView, caller: Caller, id: string): ChangeRequestEntity {
   const request = state.of(changeRequests).get(id) ?? reject('request-not-found');

@@ -73,7 +73,7 @@ export class AuditService {
 
   /** Newest first. Records that are written while somebody reads the pages are on none of them. */
   async list(query: AuditQuery, context: RequestContext): Promise<Page<AuditDto>> {
-    const filter = { ...query, actorId: this.#actorIdOf(query.actorId) };
+    const filter = { ...query, actorId: this.#actorIdOf(query.actorId, context) };
     const projectIds = this.#projectsOf(query, context);
     requireKnownCommand(query.command, this.registry.commands);
     requireKnownConfig(query, ({ key }) =>
@@ -104,26 +104,28 @@ export class AuditService {
   #projectsOf({ projectId, include }: AuditQuery, context: RequestContext): readonly (string | undefined)[] {
     if (projectId === undefined || include === undefined) return [projectId];
     const { state } = this.consensus;
-    const mayRead = (id: string): boolean => {
-      try {
-        this.registry.checkPermission(state, auditReader, context, { projectId: id });
-        return true;
-      } catch (error) {
-        if (error instanceof Rejected) return false;
-        throw error;
-      }
-    };
-    return [projectId, ...this.registry.environmentIdsOf(state, projectId).filter(mayRead)];
+    return [projectId, ...this.registry.environmentIdsOf(state, projectId).filter((id) => this.#mayRead(id, context))];
+  }
+
+  /** Without a project: whether the caller may read the whole audit log. */
+  #mayRead(projectId: string | undefined, context: RequestContext): boolean {
+    try {
+      this.registry.checkPermission(this.consensus.state, auditReader, context, { projectId });
+      return true;
+    } catch (error) {
+      if (error instanceof Rejected) return false;
+      throw error;
+    }
   }
 
   /** The filter takes an e-mail address or an id. A deleted user has only an id. */
-  #actorIdOf(actor: string | undefined): string | undefined {
+  #actorIdOf(actor: string | undefined, context: RequestContext): string | undefined {
     if (!actor?.includes('@')) return actor;
+    const id = this.registry.actors.idOf(this.consensus.state, actor);
+    // Only system administrators learn which addresses have accounts. For others an unknown one matches no record.
+    if (id !== undefined || !this.#mayRead(undefined, context)) return id ?? actor;
     const message = 'is the e-mail address of no user; of one who was deleted only the id is left';
-    return (
-      this.registry.actors.idOf(this.consensus.state, actor) ??
-      reject('validation-failed', { errors: [{ parameter: 'actorId', message }] })
-    );
+    return reject('validation-failed', { errors: [{ parameter: 'actorId', message }] });
   }
 
   /** Newest first. */

@@ -2,6 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { Deadline } from '../common/deadline';
 import type { RequestContext } from '../common/http/request-context';
 import { JsonText } from '@config-guardian/values';
+import { requireRoomForEmergency } from '../approvals/change-request.rules';
 import { mostErrors } from '../common/problems/input-errors';
 import type { InputError } from '../common/problems/rejected';
 import { describeErrors, reject, Rejected } from '../common/problems/rejected';
@@ -132,7 +133,12 @@ export class ChangesetSeries {
     const sizes: number[] = [];
     const errors: InputError[] = [];
     let first: Rejected | undefined;
+    const projectIds = new Set<string>();
     for await (const [item, pointer] of withPointers(wanted)) {
+      // Only before the first changeset, so that the limit never stops a series halfway.
+      if (wanted.emergency && !isRequest && !projectIds.has(item.projectId))
+        requireRoomForEmergency(this.consensus.state, context, item.projectId);
+      projectIds.add(item.projectId);
       try {
         const attempted = await this.#attempt(wanted, item, context);
         if (attempted.refusal && !isRequest) throw attempted.refusal;

@@ -174,6 +174,8 @@ export class ChangesetWriter {
    */
   async attempt(item: WantedChange, context: RequestContext, emergency?: string): Promise<AttemptedItem> {
     const { projectId, key, operation } = item;
+    // First, because validation sees the values of secrets: its errors would let a viewer test guesses.
+    this.consensus.checkPermission(commandOf[operation].requires, context, { projectId });
     for (let round = 1; ; round++) {
       const { state } = this.consensus;
       const held = state.of(configs).get(projectId, key);

@@ -27,6 +27,7 @@ const placeOf = (made: ChangesetAnswer | DryRunAnswer): string | null =>
 const writingItems: readonly ProblemCode[] = [
   'cluster-upgrading',
   'approval-required',
+  'too-many-emergencies',
   'project-not-found',
   'config-not-found',
   'schema-not-found',

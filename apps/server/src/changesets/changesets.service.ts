@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { Page } from '../common/http/page';
 import type { RequestContext } from '../common/http/request-context';
 import { JsonText, shorten } from '@config-guardian/values';
+import { requireRoomForEmergency } from '../approvals/change-request.rules';
 import { reject, Rejected } from '../common/problems/rejected';
 import type { InputError } from '../common/problems/rejected';
 import { Slices } from '../common/slices';
@@ -12,6 +13,7 @@ import { answerOf, withAuthor } from './changeset-history';
 import { requireFitting } from './changeset-size';
 import { ChangesetWriter } from './changeset-writer';
 import type { WantedChangeset } from './changeset-writer';
+import { projectsOf } from './changeset.rules';
 import type { DryRunItem } from './dry-run-item';
 import type { CreateChangesetDto, ListChangesetsQuery, RevertChangesetDto } from './changesets.dto';
 import { applyChangeset } from './commands/apply-changeset.command';
@@ -87,6 +89,9 @@ export class ChangesetsService {
   ): Promise<ChangesetAnswer | DryRunAnswer> {
     const { title, note } = wanted;
     const about = { title, note, revertedBy: null, createdBy: context.actorId };
+    if (wanted.emergency && !this.consensus.keptOutcome(context))
+      for (const projectId of projectsOf(wanted.items))
+        requireRoomForEmergency(this.consensus.state, context, projectId);
     if (dryRun) {
       const items = await this.writer.dryRun(wanted, context);
       const valid = items.every(({ errors }) => errors.length === 0);

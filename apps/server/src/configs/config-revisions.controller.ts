@@ -90,6 +90,7 @@ export class ConfigRevisionsController {
     problems: [
       'cluster-upgrading',
       'approval-required',
+      'too-many-emergencies',
       'project-not-found',
       'config-not-found',
       'revision-not-found',

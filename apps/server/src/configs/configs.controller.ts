@@ -67,6 +67,7 @@ export class ConfigsController {
     problems: [
       'cluster-upgrading',
       'approval-required',
+      'too-many-emergencies',
       'project-not-found',
       'schema-not-found',
       'key-taken',
@@ -112,6 +113,7 @@ export class ConfigsController {
     problems: [
       'cluster-upgrading',
       'approval-required',
+      'too-many-emergencies',
       'project-not-found',
       'config-not-found',
       'schema-not-found',

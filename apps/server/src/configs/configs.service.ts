@@ -7,6 +7,8 @@ import { requirePrecondition, withEtagInRejection } from '../common/http/precond
 import type { RequestContext } from '../common/http/request-context';
 import { JsonText } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
+import type { MayBeUrgent } from '../approvals/agreed-changes.rules';
+import { requireRoomForEmergency } from '../approvals/change-request.rules';
 import { ConsensusService } from '../consensus/consensus.service';
 import { withNote, noteOf, commandFor } from '../consensus/command-note';
 import { proposeChecked } from '../schemas/checked-proposal';
@@ -60,7 +62,7 @@ export class ConfigsService {
     const prepare = async () => ({
       ...(await this.changes.creation({ projectId, key: dto.key }, dto.schemaId, content)),
       ...noteOf(dto),
-      ...urgencyOf(this.consensus.state, projectId, dto),
+      ...this.#emergencyOf(projectId, dto, context),
     });
     const { result } = await proposeChecked(this.consensus, commandFor(createConfig, dto), prepare, context);
     // A repeated request has the same body, so its content is the one that was stored.
@@ -81,7 +83,7 @@ export class ConfigsService {
       ...(await this.changes.update({ projectId, key }, content, dto.schemaId, context)),
       ...precondition,
       ...noteOf(dto),
-      ...urgencyOf(this.consensus.state, projectId, dto),
+      ...this.#emergencyOf(projectId, dto, context),
     });
     const write = proposeChecked(this.consensus, commandFor(updateConfig, dto), prepare, context);
     const { result } = await this.#withEtagInRejection(projectId, key, context, write);
@@ -101,7 +103,7 @@ export class ConfigsService {
       ...(await this.changes.rollback({ projectId, key }, dto.targetVersion, context, dto)),
       ...precondition,
       ...noteOf(dto),
-      ...urgencyOf(this.consensus.state, projectId, dto),
+      ...this.#emergencyOf(projectId, dto, context),
     });
     const write = dto.withSchema
       ? this.#rollbackWithSchema(dto, prepare, context)
@@ -118,7 +120,7 @@ export class ConfigsService {
     context: RequestContext,
   ): Promise<void> {
     const why = { note: body.note ?? query.note };
-    const urgency = urgencyOf(this.consensus.state, projectId, body.emergency ? body : query);
+    const urgency = this.#emergencyOf(projectId, body.emergency ? body : query, context);
     const precondition = preconditionFrom(body, query, context, this.#etag(projectId, key));
     const payload = { projectId, key, ...precondition, ...noteOf(why), ...urgency };
     const write = this.consensus.execute(commandFor(deleteConfig, why), payload, context);
@@ -143,6 +145,12 @@ export class ConfigsService {
 
   #withEtagInRejection<T>(projectId: string, key: string, context: RequestContext, write: Promise<T>): Promise<T> {
     return withEtagInRejection(context, () => this.#etag(projectId, key), write);
+  }
+
+  #emergencyOf(projectId: string, dto: { readonly emergency?: string }, context: RequestContext): MayBeUrgent {
+    const { state } = this.consensus;
+    if (dto.emergency && !this.consensus.keptOutcome(context)) requireRoomForEmergency(state, context, projectId);
+    return urgencyOf(state, projectId, dto);
   }
 
   #etag(projectId: string, key: string): string | undefined {

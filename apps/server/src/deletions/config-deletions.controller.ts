@@ -34,7 +34,14 @@ export class ConfigDeletionsController {
   @ShowsDeletion()
   @Writes(null, {
     status: 204,
-    problems: ['cluster-upgrading', 'approval-required', 'project-not-found', 'config-not-found', 'version-conflict'],
+    problems: [
+      'cluster-upgrading',
+      'approval-required',
+      'too-many-emergencies',
+      'project-not-found',
+      'config-not-found',
+      'version-conflict',
+    ],
   })
   delete(
     @Param('projectId') projectId: string,

@@ -34,6 +34,7 @@ export class PromotionsController {
       ...([
         'cluster-upgrading',
         'approval-required',
+        'too-many-emergencies',
         'project-not-found',
         'not-an-environment',
         'config-not-found',

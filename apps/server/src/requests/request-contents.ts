@@ -14,6 +14,8 @@ export interface RequestContent {
   readonly items: readonly RequestItemEntity[];
 }
 
+const editsOf = `SELECT DISTINCT index FROM request_events WHERE request_id = $1 AND type = 'edited'`;
+
 /** Reads what requests would change, which is stored only in PostgreSQL. */
 @Injectable()
 export class RequestContents {
@@ -31,6 +33,13 @@ export class RequestContents {
       const event = await transaction.findOneBy(RequestEventEntity, { index, requestId });
       return { note: event?.note ?? null, items };
     });
+  }
+
+  async countEdits(requestId: string, deadline: Deadline): Promise<number> {
+    const edits = await this.history.at(this.consensus.appliedIndex, deadline, (transaction) =>
+      transaction.query<unknown[]>(editsOf, [requestId]),
+    );
+    return edits.length;
   }
 }
 

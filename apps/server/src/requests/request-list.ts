@@ -18,6 +18,7 @@ import { ConsensusService } from '../consensus/consensus.service';
 import { History } from '../consensus/history';
 import { requireMember } from '../roles/roles.permissions';
 import { openRequest } from './commands/open-request.command';
+import { withVisibleProblem } from './event-notes';
 import type { ShownState } from './request.dto';
 import type { Moment, RequestView } from './request-view';
 import { viewOfClosed, viewOfWaiting, waitsFor } from './request-view';
@@ -26,7 +27,8 @@ import type { ListRequestsQuery } from './requests.dto';
 /** The newest closed requests of these projects, each project walked along its index. */
 const closedOfProjects = `SELECT DISTINCT newest.opened_index FROM unnest($1::text[]) AS project(id), LATERAL (
     SELECT e.opened_index FROM request_events e JOIN closed_requests c ON c.opened_index = e.opened_index
-    WHERE e.project_id = project.id AND e.opened_index < $2 AND ($4::text IS NULL OR c.state = $4)
+    WHERE e.project_id = project.id AND e.opened_index < $2 AND e.index >= c.content_index
+      AND ($4::text IS NULL OR c.state = $4)
     GROUP BY e.opened_index ORDER BY e.opened_index DESC LIMIT $3
   ) AS newest ORDER BY newest.opened_index DESC LIMIT $3`;
 const closedOfAll = `SELECT opened_index FROM closed_requests
@@ -73,7 +75,10 @@ export class RequestList {
     const hasClosed = !waitingFor && (wanted === undefined || closedStates.has(wanted));
     const found = await this.history.at(appliedIndex, context.deadline, async (transaction) => {
       const open = await this.#listWaiting(transaction, waiting, { query, visible }, context);
-      return { open, closed: hasClosed ? await readClosed(transaction, projects, { before, limit, wanted }) : [] };
+      return {
+        open,
+        closed: hasClosed ? await readClosed(transaction, projects, visible, { before, limit, wanted }) : [],
+      };
     });
     const rows: Listed[] = found.closed.map(([request, projectIds]) => {
       const seen = projectIds.filter((id) => visible?.has(id) ?? true);
@@ -145,6 +150,7 @@ export class RequestList {
 async function readClosed(
   transaction: EntityManager,
   projects: VisibleProjects,
+  visible: VisibleProjects,
   { before, limit, wanted = null }: { before: number; limit: number; wanted: string | null | undefined },
 ): Promise<readonly (readonly [ClosedRequestEntity, readonly string[]])[]> {
   const found = await (projects === null
@@ -153,10 +159,15 @@ async function readClosed(
   const openedIndex = In(found.map((row) => Number(row.opened_index)));
   const closed = await transaction.findBy(ClosedRequestEntity, { openedIndex });
   const events = await transaction.findBy(RequestEventEntity, { openedIndex });
-  return closed.map((request) => {
-    const own = events.filter((event) => event.requestId === request.id).map(({ projectId }) => projectId);
-    return [request, [...new Set(own)]] as const;
-  });
+  const listed: (readonly [ClosedRequestEntity, readonly string[]])[] = [];
+  for (const request of closed) {
+    const sinceLastEdit = events.filter(
+      ({ requestId, index }) => requestId === request.id && index >= request.contentIndex,
+    );
+    const projectIds = [...new Set(sinceLastEdit.map(({ projectId }) => projectId))];
+    listed.push([await withVisibleProblem(transaction, request, visible), projectIds]);
+  }
+  return listed;
 }
 
 function indexIn(cursor: string): number {

@@ -11,6 +11,7 @@ import { RequestEventEntity } from '../approvals/request-event.entity';
 import { isAsInVersion, lastVersionOf } from '../changesets/changeset.rules';
 import { ChangesetWriter } from '../changesets/changeset-writer';
 import { visibleTo } from '../changesets/visible-projects';
+import type { VisibleProjects } from '../changesets/visible-projects';
 import type { RequestContext } from '../common/http/request-context';
 import type { InputError } from '../common/problems/rejected';
 import { reject } from '../common/problems/rejected';
@@ -25,6 +26,7 @@ import type { NamedSchemaDto } from '../schemas/named-schema';
 import { namedSchema } from '../schemas/named-schema';
 import { schemas } from '../schemas/schemas.table';
 import { openRequest } from './commands/open-request.command';
+import { visibleNote, withVisibleProblem } from './event-notes';
 import { wantedOf } from './request-contents';
 import { RequestItemEntity } from './request-item.entity';
 import type { RequestView } from './request-view';
@@ -74,11 +76,16 @@ export class RequestReader {
     const { appliedIndex } = this.consensus;
     const waiting = this.consensus.state.of(changeRequests).get(id);
     if (waiting) requireRequest(this.consensus.state, context, id);
-    const kept = await this.history.at(appliedIndex, context.deadline, (transaction) => read(transaction, id, waiting));
+    const visible = visibleTo(this.consensus.state, context);
+    const kept = await this.history.at(appliedIndex, context.deadline, async (transaction) =>
+      withVisibleNotes(transaction, await read(transaction, id, waiting), visible),
+    );
     const { state } = this.consensus;
-    const visible = visibleTo(state, context);
+    const contentIndex = (kept.closed ?? waiting)?.contentIndex ?? 0;
     const isVisible = ({ projectId }: { readonly projectId: string }): boolean => visible?.has(projectId) ?? true;
-    const projectIds = [...new Set(kept.events.filter(isVisible).map(({ projectId }) => projectId))];
+    // An edit may have removed projects, whose members must not see what came after it.
+    const sinceLastEdit = kept.events.filter(({ index }) => index >= contentIndex);
+    const projectIds = [...new Set(sinceLastEdit.map(({ projectId }) => projectId))];
     if (projectIds.length === 0) return reject('request-not-found');
     const isWaiting = waiting !== undefined && waiting.state !== 'published';
     const items = await this.#items(kept, kept.items.filter(isVisible), isWaiting, context);
@@ -91,9 +98,8 @@ export class RequestReader {
           isBehind: isWaiting && isBehind,
           visible,
         });
-    const contentIndex = (kept.closed ?? waiting)?.contentIndex;
     const note = kept.events.find(({ index }) => index === contentIndex)?.note ?? null;
-    return { ...view, note, items, events: this.#events(kept.events.filter(isVisible), projectIds, context) };
+    return { ...view, note, items, events: this.#events(kept.events, projectIds, context) };
   }
 
   async #items(
@@ -153,6 +159,14 @@ async function read(transaction: EntityManager, id: string, waiting: ChangeReque
   const places = items.map(({ projectId, key, expectedVersion: version }) => ({ projectId, key, version }));
   const replaced = places.length === 0 ? [] : await transaction.findBy(ConfigRevisionEntity, places);
   return { items, events, closed, replaced };
+}
+
+async function withVisibleNotes(transaction: EntityManager, kept: Kept, visible: VisibleProjects): Promise<Kept> {
+  if (visible === null) return kept;
+  const events: RequestEventEntity[] = [];
+  for (const event of kept.events)
+    if (visible.has(event.projectId)) events.push({ ...event, note: await visibleNote(transaction, event, visible) });
+  return { ...kept, events, closed: kept.closed && (await withVisibleProblem(transaction, kept.closed, visible)) };
 }
 
 /** Nobody wrote an emergency down before it was made, so the revisions say what it changed. */

@@ -14,6 +14,9 @@ import type { StateView } from '../consensus/state/state';
 import { actorName } from '../roles/actor-name.rules';
 import { withoutAuthor } from '../changesets/publication.rules';
 import type { VisibleProjects } from '../changesets/visible-projects';
+import { roleIn } from '../roles/role.rules';
+import { requireActor } from '../users/users.permissions';
+import { mayEdit, mayWithdraw } from './author-access.rules';
 import type { ShownState } from './request.dto';
 
 interface Person {
@@ -51,7 +54,16 @@ type Kept = ChangeRequestEntity | ClosedRequestEntity;
 function headOf(state: StateView, reader: Caller, request: Kept, projectIds: readonly string[]) {
   const { id, title, hash, publishAt, until, timeZone, emergency, createdAt, createdBy } = request;
   const person = (userId: string): Person => ({ id: userId, name: actorName(state, reader, userId, projectIds) });
-  const people = { authors: Array.from(authorsOf(request), person), approvals: approvalsIn(request).map(person) };
+  // `authors` accepts any e-mail address, so listing outsiders would reveal which addresses have accounts.
+  const isListed = (userId: string): boolean =>
+    userId === createdBy ||
+    userId === reader.actorId ||
+    projectIds.some((projectId) => roleIn(state, projectId, userId) !== null) ||
+    requireActor(state, reader).isAdmin;
+  const people = {
+    authors: [...authorsOf(request)].filter(isListed).map(person),
+    approvals: approvalsIn(request).map(person),
+  };
   const made = { createdAt, createdBy, createdByName: actorName(state, reader, createdBy, projectIds) };
   return { id, title, hash, projectIds, ...people, publishAt, until, timeZone, emergency, ...made };
 }
@@ -131,18 +143,14 @@ function actionsOf(
   const isAuthor = authorsOf(request).has(actorId);
   if (request.state === 'published')
     return request.emergency !== null && isMaker && !isAuthor && !token ? ['seen'] : [];
-  const isAdmin = mayMake(
-    state,
-    reader,
-    places.map(({ projectId }) => ({ projectId, role: 'admin' })),
-  );
+  const isEditable = mayEdit(state, reader, request);
   const mayDecide = isMaker && !isAuthor && !token && request.state !== 'rejected' && !isBehind;
   const actions: readonly (readonly [RequestAction, boolean])[] = [
     ['approve', mayDecide && !approvalsIn(request).includes(actorId)],
     ['reject', isMaker && !token && request.state !== 'rejected'],
-    ['edit', isAuthor],
-    ['update', isAuthor && isBehind],
-    ['withdraw', isAuthor || isAdmin],
+    ['edit', isEditable],
+    ['update', isEditable && isBehind],
+    ['withdraw', mayWithdraw(state, reader, request)],
     ['publish', isMaker && isReady],
   ];
   return actions.flatMap(([action, isPossible]) => (isPossible ? action : []));

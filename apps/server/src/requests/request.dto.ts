@@ -45,7 +45,10 @@ export class RequestDto {
   @ApiProperty({ type: [String], example: [projectId.example], description: 'Those that you may see.' })
   readonly projectIds: readonly string[];
 
-  @ApiProperty({ type: [PersonDto], description: 'Whoever left it, and those whose work it brings.' })
+  @ApiProperty({
+    type: [PersonDto],
+    description: 'The user who opened it, and co-authors who have a role in one of its projects.',
+  })
   readonly authors: readonly PersonDto[];
 
   @ApiProperty({ type: [PersonDto], description: 'Who has approved it as it is.' })

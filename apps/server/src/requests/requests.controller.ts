@@ -106,9 +106,9 @@ export class RequestsController {
     operationId: 'editRequest',
     summary: 'Change a request',
     description:
-      'Another content, time or title. All approvals are void, and a rejected request is open again. Its authors.',
+      'Another content, time or title. All approvals are void, and a rejected request is open again. For its authors, if they could make all of its changes. At most 100 edits.',
   })
-  @Writes(RequestWithChangesDto, { takesIfMatch: false, problems: [...ofRequest, ...writingItems] })
+  @Writes(RequestWithChangesDto, { takesIfMatch: false, problems: [...ofRequest, ...writingItems, 'too-many-edits'] })
   edit(@Param('requestId') id: string, @Body() dto: EditRequestDto, @Ctx() context: RequestContext) {
     return this.requests.edit(id, dto, context);
   }
@@ -147,7 +147,8 @@ export class RequestsController {
   @ApiOperation({
     operationId: 'withdrawRequest',
     summary: 'Withdraw a request',
-    description: 'Its authors, and administrators of all its projects.',
+    description:
+      'For its authors, and administrators of all its projects. A limited API token must be able to make all of its changes.',
   })
   @Writes(RequestWithChangesDto, { takesIfMatch: false, problems: ofRequest })
   withdraw(
@@ -155,7 +156,7 @@ export class RequestsController {
     @OptionalBody(WithdrawRequestDto) dto: object,
     @Ctx() context: RequestContext,
   ) {
-    return this.requests.decide(withdrawRequest, id, dto, context);
+    return this.requests.withdraw(id, dto, context);
   }
 
   @Post(':requestId/update')
@@ -168,7 +169,7 @@ export class RequestsController {
     description:
       'Lays its changes over what the configs are now. It needs new approvals. Refused with `version-conflict` where somebody else has changed the same value. Its authors.',
   })
-  @Writes(RequestWithChangesDto, { takesIfMatch: false, problems: [...ofRequest, ...writingItems] })
+  @Writes(RequestWithChangesDto, { takesIfMatch: false, problems: [...ofRequest, ...writingItems, 'too-many-edits'] })
   update(@Param('requestId') id: string, @Body() dto: DecideRequestDto, @Ctx() context: RequestContext) {
     return this.requests.bringUpToDate(id, dto, context);
   }

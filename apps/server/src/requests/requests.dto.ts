@@ -3,13 +3,14 @@ import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import {
   ArrayMaxSize,
   IsArray,
-  IsEmail,
+  isEmail,
   IsIn,
   IsOptional,
   IsString,
   Length,
   Matches,
   MaxLength,
+  ValidateBy,
 } from 'class-validator';
 import { ChangesetItemRequestDto } from '../changesets/changesets.dto';
 import { IsName, nameSchema } from '../common/http/is-name';
@@ -56,6 +57,21 @@ export class RequestTimesDto {
   readonly timeZone?: string | null;
 }
 
+const maxAuthors = 100;
+
+/** Skips a list that is too long, which `ArrayMaxSize` rejects: checking 100,000 addresses would block for seconds. */
+const AreEmails = () =>
+  ValidateBy(
+    {
+      name: 'isEmail',
+      validator: {
+        validate: (list: unknown) =>
+          !Array.isArray(list) || list.length > maxAuthors || list.every((one) => isEmail(one)),
+      },
+    },
+    { message: 'must be e-mail addresses' },
+  );
+
 export class CreateRequestDto extends RequestTimesDto {
   @ApiProperty({ ...nameSchema, example: 'Raise the limit' })
   @IsName()
@@ -86,8 +102,8 @@ export class CreateRequestDto extends RequestTimesDto {
   })
   @IsOptional()
   @IsArray()
-  @ArrayMaxSize(100)
-  @IsEmail({}, { each: true, message: 'must be e-mail addresses' })
+  @ArrayMaxSize(maxAuthors)
+  @AreEmails()
   readonly authors?: readonly string[];
 
   @ApiPropertyOptional({

@@ -13,6 +13,7 @@ import type { CommandDefinition } from '../consensus/command';
 import { ConsensusService } from '../consensus/consensus.service';
 import { PromotionsService } from '../environments/promotions.service';
 import { proposeChecked } from '../schemas/checked-proposal';
+import { requireMayEdit, requireTokenMayReplace, requireTokenMayWithdraw } from './author-access.rules';
 import { editRequest } from './commands/edit-request.command';
 import { withdrawRequest } from './commands/withdraw-request.command';
 import { openRequest } from './commands/open-request.command';
@@ -23,10 +24,11 @@ import type { RequestAnswer } from './request-reader';
 import { RequestReader } from './request-reader';
 import { RequestUpdates } from './request-updates';
 import type { RequestResult, WantedRequest } from './request.rules';
-import { requireAuthor } from './request.rules';
 import type { CreateRequestDto, DecideRequestDto } from './requests.dto';
 import type { AboutRequest } from './wanted-request';
 import { aboutRequest, wantedPromotion } from './wanted-request';
+
+const maxEdits = 100;
 
 @Injectable()
 export class RequestsService {
@@ -78,7 +80,8 @@ export class RequestsService {
   async edit(id: string, dto: CreateRequestDto, context: RequestContext): Promise<RequestAnswer> {
     if (!this.#isRepeated(context)) {
       const request = requireRequest(this.consensus.state, context, id);
-      requireAuthor(request, context);
+      requireMayEdit(this.consensus.state, context, request);
+      await this.#requireRoomForEdit(id, context);
       const about = aboutRequest(this.consensus.state, { source: request.source ?? undefined, ...dto });
       if (!dto.items) reject('validation-failed', { errors: [{ pointer: '/items', message: 'is required to edit' }] });
       // What was to be promoted still is, with the changes of whoever edits it.
@@ -96,7 +99,7 @@ export class RequestsService {
   async bringUpToDate(id: string, dto: DecideRequestDto, context: RequestContext): Promise<RequestAnswer> {
     if (!this.#isRepeated(context)) {
       const request = requireRequest(this.consensus.state, context, id);
-      requireAuthor(request, context);
+      requireMayEdit(this.consensus.state, context, request);
       if (request.hash !== dto.hash) reject('request-changed');
       const { title, until, timeZone, source, authors } = request;
       // What has missed its time is published by a person.
@@ -108,11 +111,18 @@ export class RequestsService {
       );
       // Its approvals are for what it still is.
       if (!isBehind) return this.reader.get(id, context);
+      await this.#requireRoomForEdit(id, context);
       const people = { source, authors: authors === '' ? [] : authors.split(',') };
       const about = { requestId: id, title, note, publishAt, until, timeZone, ...people };
       await this.#propose(editRequest, about, await this.updates.items(items, context), context);
     }
     return this.reader.get(id, context);
+  }
+
+  async withdraw(id: string, dto: Partial<DecideRequestDto>, context: RequestContext): Promise<RequestAnswer> {
+    const { state } = this.consensus;
+    if (!this.#isRepeated(context)) requireTokenMayWithdraw(state, context, requireRequest(state, context, id));
+    return this.decide(withdrawRequest, id, dto, context);
   }
 
   /** Approves, rejects, withdraws or confirms it. */
@@ -126,6 +136,12 @@ export class RequestsService {
     refuseEarly(this.consensus, command, payload, context);
     await this.consensus.execute(command, payload, context);
     return this.reader.get(requestId, context);
+  }
+
+  /** Each edit stores all items again, and the history of a change request is returned whole. */
+  async #requireRoomForEdit(id: string, { deadline }: RequestContext): Promise<void> {
+    if ((await this.contents.countEdits(id, deadline)) >= maxEdits)
+      reject('too-many-edits', `A change request can be edited ${maxEdits} times. Withdraw it and open a new one.`);
   }
 
   #isRepeated(context: RequestContext): boolean {
@@ -145,6 +161,10 @@ export class RequestsService {
     );
     const prepare = async () => {
       const checked = await check();
+      // Checked last, because the change requests may have been edited while the contents were validated.
+      const { state } = this.consensus;
+      if (command === openRequest) requireTokenMayReplace(state, context, about.source, items);
+      else requireMayEdit(state, context, requireRequest(state, context, about.requestId));
       return { ...about, items: checked.map((item) => Object.assign({}, item, { closure: undefined })) };
     };
     return proposeChecked(this.consensus, command, prepare, context);

@@ -61,6 +61,7 @@ export class TransferController {
         'import-differs',
         'project-not-found',
         'approval-required',
+        'too-many-emergencies',
       ] as const),
       ...(['schema-not-found', 'schema-invalid', 'schema-id-taken', 'content-invalid', 'validation-cut-off'] as const),
       ...(['secrets-key-missing', 'too-many-secrets'] as const),

@@ -1,5 +1,6 @@
 import type { EntityManager } from 'typeorm';
 import type { RequestEventType } from '../approvals/request-event.entity';
+import { visibleNote } from '../requests/event-notes';
 import type { ToldRequest, WebhookEvent } from './webhook-message';
 import type { EventType } from './webhook.rules';
 
@@ -10,6 +11,8 @@ export interface NewsRange {
   readonly upTo: number;
   /** Also versions that changed nothing, which earlier releases have announced. */
   readonly withUnchanged?: boolean;
+  /** All projects that the webhook covers; by default only this one. */
+  readonly visible?: ReadonlySet<string>;
 }
 
 export interface HistoryPart {
@@ -94,7 +97,7 @@ interface RequestRow extends ToldRequest {
 /** Reads the next events of a project. */
 export async function newsOf(
   transaction: EntityManager,
-  { projectId, after, upTo, withUnchanged = false }: NewsRange,
+  { projectId, after, upTo, withUnchanged = false, visible = new Set([projectId]) }: NewsRange,
 ): Promise<HistoryPart> {
   let end = upTo;
   /** If a query stopped at its limit, the next ones must not go beyond that index. */
@@ -121,7 +124,11 @@ export async function newsOf(
     const about = { type, index: Number(index), at: at.toISOString(), actorId: actor_id, projectId };
     events.set(about.index, type.startsWith('webhook.') ? { ...about, webhookId: subject_id } : about);
   }
-  for (const row of requests) events.set(Number(row.index), eventOf(row, projectId, events.get(Number(row.index))));
+  for (const row of requests) {
+    const index = Number(row.index);
+    const note = await visibleNote(transaction, { ...row, requestId: row.request_id, index }, visible);
+    events.set(index, eventOf({ ...row, note }, projectId, events.get(index)));
+  }
   const complete = [...events.values()].filter(({ index }) => index <= end);
   return { events: complete.sort((a, b) => a.index - b.index), upTo: end };
 }

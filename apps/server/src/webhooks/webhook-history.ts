@@ -90,7 +90,8 @@ function projectsIn(given: HistoryRange, removed: readonly string[]): Wanted {
   if (!includesEnvironments(given))
     return { ranges: [{ ...range, projectId, upTo: Math.min(range.upTo, environmentsSince) }], isJoined: false };
   const ids = [...new Set([...environmentIds, ...removed])].sort();
-  return { ranges: [projectId, ...ids].map((id) => ({ ...range, projectId: id })), isJoined: true };
+  const visible = new Set([projectId, ...ids]);
+  return { ranges: Array.from(visible, (id) => ({ ...range, projectId: id, visible })), isJoined: true };
 }
 
 async function findRemoved(

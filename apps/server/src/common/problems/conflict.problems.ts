@@ -123,6 +123,16 @@ export const conflictProblems = {
     title: 'Too many requests wait in the project',
     explanation: 'Publish, reject or withdraw some of them first.',
   },
+  'too-many-edits': {
+    status: 409,
+    title: 'The change request was edited too often',
+    explanation: 'Withdraw it and open a new one.',
+  },
+  'too-many-emergencies': {
+    status: 409,
+    title: 'Too many of your emergency changes are unacknowledged',
+    explanation: 'Ask another editor to acknowledge some of them, or to make this change.',
+  },
   'account-not-linked': {
     status: 409,
     title: 'Somebody here has this address',

@@ -1,0 +1,69 @@
+import type { EntityManager } from 'typeorm';
+import type { ClosedRequestEntity } from '../approvals/closed-request.entity';
+import type { RequestEventEntity } from '../approvals/request-event.entity';
+import type { VisibleProjects } from '../changesets/visible-projects';
+
+type NotedEvent = Pick<RequestEventEntity, 'requestId' | 'index' | 'note'> & { readonly type: string };
+
+interface ItemName {
+  readonly projectId: string;
+  readonly key: string;
+}
+
+/** The items that a change request had at a log index. */
+const itemsAt = `SELECT project_id AS "projectId", key FROM request_items WHERE index = (
+    SELECT max(index) FROM request_events WHERE request_id = $1 AND index <= $2 AND type IN ('opened', 'edited')
+  ) ORDER BY place`;
+
+const hidden = 'The reason concerns a project that you cannot see.';
+const notExpired = 'Changed since, and left as it is: ';
+const itemError = /^\/items\/(\d+)/;
+const alreadyTemporary = /^(\S+) has a value that ends already/;
+/** Failures of the change request as a whole, such as missing approvals. */
+const generalFailure = /^(It|Its|The token) /;
+
+/**
+ * The note of an event as a reader of `visible` may see it. When a change request fails or expires, the server stores one
+ * note for all of its projects, which may quote keys and values of any of them. Stored notes cannot change, so they are
+ * filtered here.
+ */
+export async function visibleNote(
+  transaction: EntityManager,
+  event: NotedEvent,
+  visible: VisibleProjects,
+): Promise<string | null> {
+  const { requestId, index, type, note } = event;
+  if (note === null || visible === null) return note;
+  // A change request that could not be published immediately is withdrawn with the error as its note.
+  const isGenerated = type === 'failed' || type === 'ended' || (type === 'withdrawn' && alreadyTemporary.test(note));
+  if (!isGenerated) return note;
+  return filterNote(note, await transaction.query<ItemName[]>(itemsAt, [requestId, index]), visible);
+}
+
+/** Hides any note that it cannot attribute to a visible project. */
+export function filterNote(note: string, items: readonly ItemName[], visible: ReadonlySet<string>): string | null {
+  const hiddenItems = items.filter(({ projectId }) => !visible.has(projectId));
+  if (hiddenItems.length === 0) return note;
+  // Notes name keys without their project, so a key that is also in a hidden project is ambiguous.
+  const isVisibleKey = (key: string): boolean => hiddenItems.every((item) => item.key !== key);
+  if (note.startsWith(notExpired)) {
+    const keys = note.slice(notExpired.length).split(', ').filter(isVisibleKey);
+    return keys.length === 0 ? null : notExpired + keys.join(', ');
+  }
+  const [, position] = itemError.exec(note) ?? [];
+  if (position !== undefined) return visible.has(items[Number(position)]?.projectId ?? '') ? note : hidden;
+  const [, key] = alreadyTemporary.exec(note) ?? [];
+  return (key === undefined ? generalFailure.test(note) : isVisibleKey(key)) ? note : hidden;
+}
+
+/** The `problem` of a closed change request is the note of its last event. */
+export async function withVisibleProblem(
+  transaction: EntityManager,
+  request: ClosedRequestEntity,
+  visible: VisibleProjects,
+): Promise<ClosedRequestEntity> {
+  const { id: requestId, modIndex: index, state, problem: note } = request;
+  // A published one keeps the failure of an earlier attempt.
+  const type = state === 'published' ? 'failed' : state;
+  return { ...request, problem: await visibleNote(transaction, { requestId, index, type, note }, visible) };
+}
