@@ -5,7 +5,8 @@ import { Unreachable } from './api/unreachable';
 import { endWithoutOutput } from './command-line/new-secret';
 import { endBySignals } from './command-line/signals';
 import { exitCodes, Stopped } from './command-line/stopped';
-import { harmlessText } from './command-line/table';
+import type { Lines } from './command-line/terminal-text';
+import { printMessage } from './command-line/terminal-text';
 import { Mistake } from './files/file-format';
 import { describeSystemError } from './files/system-error';
 
@@ -29,21 +30,21 @@ export async function run(given: readonly string[], program: Load): Promise<void
       return;
     }
     const [message, exitCode] = describeFailure(error);
-    process.stderr.write(`${harmlessText(message)}\n`);
+    printMessage(message);
     process.exitCode = exitCode;
   }
 }
 
-function describeFailure(error: unknown): readonly [message: string, exitCode: number] {
-  if (error instanceof Stopped) return [error.message, exitCodes[error.why]];
-  if (error instanceof Mistake) return [error.message, exitCodes.differs];
+function describeFailure(error: unknown): readonly [message: Lines, exitCode: number] {
+  if (error instanceof Stopped) return [error.lines, exitCodes[error.why]];
+  if (error instanceof Mistake) return [error.lines, exitCodes.differs];
   if (error instanceof Unreachable) return [error.message, exitCodes.failed];
   if (error instanceof Refusal) {
     if (error.status === 401) return [error.message, exitCodes['login-needed']];
-    return [error.lines.join('\n'), error.isOfContent ? exitCodes.differs : exitCodes.failed];
+    return [error.lines, error.isOfContent ? exitCodes.differs : exitCodes.failed];
   }
   if (!(error instanceof Error)) return [String(error), exitCodes.failed];
   // An error of the system, such as a file without rights: a stack would not help.
   const isOfSystem = (error as NodeJS.ErrnoException).code !== undefined;
-  return [isOfSystem ? describeSystemError(error) : (error.stack ?? error.message), exitCodes.failed];
+  return [isOfSystem ? describeSystemError(error) : (error.stack ?? error.message).split('\n'), exitCodes.failed];
 }

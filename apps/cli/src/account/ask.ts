@@ -3,6 +3,7 @@ import { Writable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { setTimeout as wait } from 'node:timers/promises';
 import { stop } from '../command-line/stopped';
+import { escapeControls } from '../command-line/terminal-text';
 
 interface Question {
   /** The option that gives the answer where there is no terminal. */
@@ -26,7 +27,8 @@ export async function ask(question: string, { option, isSecret }: Question): Pro
   });
   const lines = createInterface({ input: process.stdin, output, terminal: true });
   // The terminal echoes what is typed until readline has taken over, so the question comes after that.
-  if (isSecret) process.stderr.write(`${question}: `);
+  const prompt = `${escapeControls(question)}: `;
+  if (isSecret) process.stderr.write(prompt);
   const given = new AbortController();
   lines.once('SIGINT', () => given.abort('interrupted'));
   // Ctrl-D.
@@ -34,13 +36,13 @@ export async function ask(question: string, { option, isSecret }: Question): Pro
   const more: string[] = [];
   lines.on('line', (line) => void more.push(line));
   try {
-    const answer = await lines.question(isSecret ? '' : `${question}: `, { signal: given.signal });
+    const answer = await lines.question(isSecret ? '' : prompt, { signal: given.signal });
     if (!isSecret) return answer;
     // Nobody would see that only the first line of a key was taken.
     await wait(pasteMs);
     if (more.length === 0 && lines.line === '') return answer;
   } catch {
-    return stop(given.signal.reason === 'interrupted' ? 'interrupted' : 'failed', '\nNothing was changed.');
+    return stop(given.signal.reason === 'interrupted' ? 'interrupted' : 'failed', ['', 'Nothing was changed.']);
   } finally {
     if (isSecret) process.stderr.write('\n');
     lines.close();

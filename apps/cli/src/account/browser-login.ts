@@ -34,7 +34,7 @@ export async function logInByBrowser(
   const { signal } = ended;
 
   const typed = async (): Promise<NewLogin> => {
-    out.tell(`Open ${attempt.address({})}\nand enter the code ${attempt.code.replace(/.{5}(?=.)/g, '$&-')}`);
+    out.tell([`Open ${attempt.address({})}`, `and enter the code ${attempt.code.replace(/.{5}(?=.)/g, '$&-')}`]);
     out.tell(`To type your password here instead: cg login ${server.url} --email ADDRESS${target}`);
     for (;;) {
       const login = await attempt.fetchLogin(signal);
@@ -48,7 +48,7 @@ export async function logInByBrowser(
     );
     if (!listener) return typed();
     const address = attempt.address({ code: attempt.code, port: String(listener.port) });
-    out.tell(`Allow this login in your browser. If it shows nothing, open\n${address}`);
+    out.tell(['Allow this login in your browser. If it shows nothing, open', address]);
     const otherwise = async (): Promise<NewLogin> => {
       await openBrowser(variables, address);
       out.tell('No browser could be opened.');

@@ -1,4 +1,4 @@
-import { harmlessText } from '../command-line/table';
+import { escapeControls } from '../command-line/terminal-text';
 
 export type LogFormat = 'text' | 'json';
 
@@ -21,7 +21,7 @@ export class AgentLog {
 
   #writeLine(level: 'info' | 'warning', message: string, more: object): void {
     const time = new Date().toISOString();
-    const text = harmlessText(message.trim()).replaceAll('\n', '\\n');
+    const text = escapeControls(message.trim());
     if (this.format === 'json') this.write(`${JSON.stringify({ time, level, message: text, ...more })}\n`);
     else this.write(`${time} ${level === 'info' ? '' : `${level}: `}${text}\n`);
   }

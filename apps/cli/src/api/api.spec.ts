@@ -73,7 +73,7 @@ describe('when the node falls after it has taken a change', () => {
   it('and it does not come back, the error says that the change may have been made', async () => {
     const { url } = await fallen();
     const changed = new Api(access(url), new Progress(), 0).change('PUT', '/v1/one', { content: 1 });
-    await expect(changed).rejects.toThrow(/ECONNREFUSED.*\nThe change may have been made/);
+    await expect(changed).rejects.toThrow(/ECONNREFUSED.* The change may have been made/);
   });
 });
 

@@ -163,7 +163,10 @@ export class Api {
 
 function tellIfLost(error: unknown): never {
   if (!(error instanceof Unreachable && error.wasConnected)) throw error;
-  throw new Unreachable(`${error.message}\nThe change may have been made: look before you repeat it.`, true);
+  throw new Unreachable(
+    `${error.message.replace(/\.?$/, '.')} The change may have been made: look before you repeat it.`,
+    true,
+  );
 }
 
 function queryText(query: Query): string {

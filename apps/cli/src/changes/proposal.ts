@@ -1,4 +1,5 @@
 import type { Change } from '@config-guardian/values';
+import { shorten } from '@config-guardian/values';
 import type { InputError } from '../api/refusal';
 import type { Context } from '../command-line/command';
 import { count } from '../command-line/output';
@@ -65,12 +66,12 @@ export async function makeProposed(
     out.tell(wayOn);
   } else if (taken.length > 0) {
     const change = (): Promise<object> =>
-      api.change('POST', '/v1/changesets', { title: title.slice(0, 200), note, emergency, items: taken });
+      api.change('POST', '/v1/changesets', { title: shorten(title, 200), note, emergency, items: taken });
     const made = await changeOrRequest(context, options, () => ({ title, note, items: taken }), change);
     if (made) out.tell(`Changed ${count(taken.length, 'config')}.${rest}`);
   }
   const refused = preview.filter(isRefused);
   if (refused.length === 0) return;
-  if (isLeft) out.tell(describeItems(refused, placeOf).trimEnd());
+  if (isLeft) out.tell(describeItems(refused, placeOf));
   stop('differs', `${count(refused.length, 'config')} cannot be changed so, for the reasons above.`);
 }

@@ -3,7 +3,7 @@ import type { Command } from 'commander';
 import type { Api, Query } from '../api/api';
 import { aCommand, running, wholeNumber } from '../command-line/command';
 import { count } from '../command-line/output';
-import { harmlessText } from '../command-line/table';
+import { hangingIndent } from '../command-line/terminal-text';
 import { describeChanges } from '../configs/describe-changes';
 import { pastMomentFrom } from '../requests/moment';
 
@@ -53,7 +53,7 @@ export const activityCommand = (): Command =>
         };
         const changes = await newest(api, query, limit);
         if (changes.length === 0) out.tell('Nothing was changed.');
-        out.object(changes, changes.map(describe).join(''));
+        out.object(changes, changes.flatMap(describe));
         if (changes.length > 0) out.tell('To undo one of them: cg undo NUMBER');
       }),
     );
@@ -76,13 +76,12 @@ const placeOf = ({ projectName, environment }: Place): string =>
 
 const doneTo = { create: 'create ', update: '', rollback: '', delete: 'delete ' } as const;
 
-function describe(change: Activity): string {
+function describe(change: Activity): readonly string[] {
   const { index, at, actorName, places, title, note, items, configs, hasMore, isUndone } = change;
-  // What people wrote stays on its line: it must not look like something that cg says.
-  const why = [title, note].flatMap((text) => (text ? [harmlessText(text.replace(/\s+/g, ' '))] : []));
+  const why = [title, note].flatMap((text) => (text ? [text.replace(/\s+/g, ' ')] : []));
   const more = hasMore ? [`… and more, ${count(configs, 'config')} in all`] : [];
-  return [
-    `${index}  ${at}  ${actorName ?? 'the server'}  ${harmlessText(places.map(placeOf).join(', '))}`,
+  const entry = [
+    `${index}  ${at}  ${actorName ?? 'the server'}  ${places.map(placeOf).join(', ')}`,
     ...[...why, ...(isUndone ? ['(undone)'] : [])],
     ...items.flatMap(({ key, operation, changes }) => {
       const lines = changes.map((one) =>
@@ -93,7 +92,6 @@ function describe(change: Activity): string {
         : lines.map((line) => `${doneTo[operation]}${key}${line.startsWith('/') ? '' : ' '}${line}`);
     }),
     ...more,
-  ]
-    .join('\n    ')
-    .concat('\n');
+  ];
+  return hangingIndent(entry, 4);
 }

@@ -1,7 +1,7 @@
 import { reasonOf } from '../files/system-error';
 import type { Output } from './output';
 import { exitCodes, stop } from './stopped';
-import { harmlessText } from './table';
+import { printMessage } from './terminal-text';
 
 /** A key, token or password that the server tells once, in its first answer. */
 export interface NewSecret {
@@ -21,7 +21,7 @@ export function endWithoutOutput(): void {
     // `head` and others close the pipe when they have read enough.
     if (error.code === 'EPIPE' && lost === undefined) process.exit();
     const why = error.code === 'EPIPE' ? 'nobody reads it' : reasonOf(error);
-    process.stderr.write(`The output cannot be written: ${why}.\n${lost === undefined ? '' : `${lost}\n`}`);
+    printMessage([`The output cannot be written: ${why}.`, ...(lost === undefined ? [] : [lost])]);
     process.exit(exitCodes.failed);
   });
 }
@@ -30,7 +30,7 @@ export function endWithoutOutput(): void {
 export async function showOnce(out: Output, made: object, { secret, name, otherwise }: NewSecret): Promise<void> {
   if (secret === undefined)
     return stop('failed', `The answer with ${name} was lost on its way, and it is shown only once. ${otherwise}`);
-  lost = harmlessText(`So nobody has seen ${name}, which is shown only once. ${otherwise}`);
+  lost = `So nobody has seen ${name}, which is shown only once. ${otherwise}`;
   out.object(made, secret);
   // After a failure this never resolves: the error ends the process.
   await new Promise<void>((resolve) => process.stdout.write('', (error) => void (error ?? resolve())));

@@ -4,7 +4,9 @@ import { yamlText } from '@config-guardian/values/yaml';
 import { environmentOf, envFile } from '../files/env-file';
 import type { formats } from './formats';
 import { stop } from './stopped';
-import { harmlessText, tableText } from './table';
+import { tableLines } from './table';
+import type { Lines } from './terminal-text';
+import { printMessage, terminalText } from './terminal-text';
 
 export type Format = (typeof formats)[number];
 
@@ -18,21 +20,33 @@ const colors: Readonly<Record<string, number>> = { '+': 32, '-': 31, '~': 33, '<
 export class Output {
   constructor(readonly format: Format | undefined) {}
 
-  write(text: string): void {
+  /** Prints data exactly as it is. Text for people goes through `print` or `tell`. */
+  raw(text: string): void {
     if (text !== '') process.stdout.write(text.endsWith('\n') ? text : `${text}\n`);
   }
 
+  /** Prints a result for people, on stdout. */
+  print(lines: Lines): void {
+    if (lines !== '') this.raw(terminalText(lines));
+  }
+
+  /** A terminal gets C1 and bidirectional controls, which JSON allows in strings, as equivalent escapes. */
+  json(text: string): void {
+    if (process.stdout.isTTY === true) this.print(text.trimEnd().split('\n'));
+    else this.raw(text);
+  }
+
   /** Prints a message for people, on stderr. */
-  tell(text: string): void {
-    process.stderr.write(`${harmlessText(text)}\n`);
+  tell(lines: Lines): void {
+    printMessage(lines);
   }
 
   /** Prints a value in the format of `-o`, by default as indented JSON. */
   value(value: JsonValue): void {
     const { format = 'json' } = this;
-    if (format === 'yaml') this.write(yamlText(value));
+    if (format === 'yaml') this.raw(yamlText(value));
     else if (format === 'env') this.#environment(value);
-    else this.write(indentJson(jsonText(value)));
+    else this.json(indentJson(jsonText(value)));
   }
 
   /** Prints the members that `cg run` would pass as environment variables. */
@@ -42,31 +56,33 @@ export class Output {
     const isSecret = (name: string): boolean => secretNamed(member(object, name)) !== undefined;
     const [secrets, nested] = [others.filter(isSecret), others.filter((name) => !isSecret(name))];
     // Without a single usable member, `write` refuses the whole value and says why.
-    this.write(envFile.write(Object.keys(texts).length === 0 ? value : texts));
+    this.raw(envFile.write(Object.keys(texts).length === 0 ? value : texts));
     if (secrets.length > 0) this.tell(`Left out, because they refer to secrets: ${secrets.join(', ')}.`);
     if (nested.length > 0) this.tell(`Left out, because they are nested: ${nested.join(', ')}.`);
     if (misnamed.length > 0) this.tell(`Left out, because no variable can have such a name: ${misnamed.join(', ')}.`);
   }
 
   /** Prints JSON with `-o json`, otherwise the text. */
-  object(object: object, forPeople: string): void {
-    if (this.format === undefined || this.format === 'table') this.write(forPeople);
+  object(object: object, forPeople: Lines): void {
+    if (this.format === undefined || this.format === 'table') this.print(forPeople);
     else this.value(object as JsonObject);
   }
 
   /** The same for differences, whose lines begin with a mark and get its colour. */
-  differences(object: object, marked: string): void {
+  differences(object: object, marked: Lines): void {
+    if (this.format !== undefined && this.format !== 'table') return this.value(object as JsonObject);
     // `hasColors` respects NO_COLOR and FORCE_COLOR.
     const hasColors = process.stdout.isTTY === true && process.stdout.hasColors();
     const colored = (line: string): string => `\x1b[${colors[line.charAt(0)] ?? 0}m${line}\x1b[0m`;
-    this.object(object, hasColors ? marked.replace(/^[-+~<!] .*$/gm, colored) : marked);
+    const text = terminalText(marked);
+    this.raw(hasColors ? text.replace(/^[-+~<!] .*$/gm, colored) : text);
   }
 
   list<Item extends object>(items: readonly Item[], columns: Columns<Item>): void {
     if (this.format === 'env') stop('failed', '-o env shows the members of one config: cg get KEY -o env');
     if (this.format === 'json' || this.format === 'yaml') return this.value(items as unknown as readonly JsonValue[]);
     const rows = items.map((item) => Object.values(columns).map((cell) => String(cell(item) ?? '')));
-    if (rows.length > 0) this.write(tableText([Object.keys(columns), ...rows]));
+    if (rows.length > 0) this.print(tableLines([Object.keys(columns), ...rows]));
   }
 }
 

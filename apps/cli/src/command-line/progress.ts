@@ -1,3 +1,5 @@
+import { escapeControls } from './terminal-text';
+
 const patienceMs = 1_000;
 
 /** On a terminal, shows what the command is doing if it takes longer than a second. */
@@ -29,7 +31,7 @@ export class Progress {
   }
 
   #draw(): void {
-    process.stderr.write(`\r\x1b[K${this.#text} …`);
+    process.stderr.write(`\r\x1b[K${escapeControls(this.#text)} …`);
   }
 
   #end(): void {

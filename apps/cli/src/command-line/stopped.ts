@@ -1,3 +1,6 @@
+import type { Lines } from './terminal-text';
+import { toLines } from './terminal-text';
+
 /** The exit codes of all commands except `run`, which ends with that of its child. 130 is what shells use for Ctrl-C. */
 export const exitCodes = { differs: 1, failed: 2, 'login-needed': 4, interrupted: 130 } as const;
 
@@ -5,12 +8,12 @@ export const exitCodes = { differs: 1, failed: 2, 'login-needed': 4, interrupted
 export class Stopped extends Error {
   constructor(
     readonly why: keyof typeof exitCodes,
-    message: string,
+    readonly lines: Lines,
   ) {
-    super(message);
+    super(toLines(lines).join('\n'));
   }
 }
 
-export function stop(why: keyof typeof exitCodes, message: string): never {
+export function stop(why: keyof typeof exitCodes, message: Lines): never {
   throw new Stopped(why, message);
 }

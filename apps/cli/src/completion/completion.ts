@@ -2,6 +2,7 @@ import tab from '@bomb.sh/tab/commander';
 import type { Command } from 'commander';
 import type { Context } from '../command-line/command';
 import { contextOf } from '../command-line/command';
+import { escapeControls } from '../command-line/terminal-text';
 import { listWaiting } from '../requests/find-request';
 import { shortId } from '../requests/request';
 
@@ -53,7 +54,7 @@ export async function addCompletion(program: Command, given: readonly string[]):
       for (const { name = '', id = name, key = name, url = key } of found)
         // Shells would take other names apart, at a space or a colon.
         if (/^[\w./@+-]+$/.test(url)) complete(url, '');
-        else complete(id, url);
+        else complete(escapeControls(id), escapeControls(url.replace(/\s+/g, ' ')));
     };
     const [argument = 'name'] = completed.commands.get(command)?.arguments.keys() ?? [];
     completed.commands.get(command)?.argument(argument, suggest, true);

@@ -2,6 +2,7 @@ import type { Change } from '@config-guardian/values';
 import type { Command } from 'commander';
 import { aCommand, asOfOption, running } from '../command-line/command';
 import { exitCodes, stop } from '../command-line/stopped';
+import { hangingIndent } from '../command-line/terminal-text';
 import { describePlace, findBeside } from '../projects/find-project';
 import { describeChanges, describeSchemas } from './describe-changes';
 
@@ -36,12 +37,12 @@ export const compareCommand = (): Command =>
           out.tell(`${await describePlace(api, right)} has the same as ${await describePlace(api, other)}${then}.`);
         }
         if (differing.length > 0 || out.format === 'json')
-          out.differences(differing, differing.map(describeConfig).join(''));
+          out.differences(differing, differing.flatMap(describeConfig));
       }),
     );
 
-function describeConfig({ key, left, right, changes }: ComparedConfig): string {
+function describeConfig({ key, left, right, changes }: ComparedConfig): readonly string[] {
   const mark = left === null ? '+' : right === null ? '-' : '~';
   const schemas = describeSchemas({ previousSchema: left?.schema ?? null, schema: right?.schema ?? null });
-  return [`${mark} ${key}`, ...schemas, ...describeChanges(changes)].join('\n    ').concat('\n');
+  return hangingIndent([`${mark} ${key}`, ...schemas, ...describeChanges(changes)], 4);
 }

@@ -12,6 +12,7 @@ import { aCommand, running } from '../command-line/command';
 import type { Signal } from '../command-line/signals';
 import { shellCode, handlingSignals } from '../command-line/signals';
 import { exitCodes, stop } from '../command-line/stopped';
+import { hangingIndent, printMessage, terminalText, toLines } from '../command-line/terminal-text';
 import { fileFormats } from '../files/extensions';
 import { decodeFile } from '../files/file-text';
 import { Mistake } from '../files/file-format';
@@ -52,7 +53,7 @@ export const editCommand = (): Command =>
           const head = [`${key} of ${project.name}, version ${held.version}. Save and close to change it.`];
           const height = head.length + reasons.length;
           head.push(...reasons.map(({ message, line }) => (line ? `Line ${line + height}: ${message}` : message)));
-          const shown = head.map((line) => `${remark} ${line}\n`).join('') + body;
+          const shown = terminalText(head.map((line) => `${remark} ${line}`)) + body;
           writeForEditor(file, shown);
           const code = await openEditor(variables, file);
           const { text } = decodeFile(readFileSync(file));
@@ -65,7 +66,7 @@ export const editCommand = (): Command =>
           const first = lines.findIndex((line) => !line.startsWith(remark));
           const saved = lines.slice(Math.max(first, 0)).join('\n');
           if (saved === body && reasons.length > 0)
-            stop('differs', `${head.slice(1).join('\n')}\nNothing was changed. Your text is in ${file}`);
+            stop('differs', [...head.slice(1), `Nothing was changed. Your text is in ${file}`]);
           body = saved;
           const outcome = await trying(file, () => change(context, project, { held, extension, body, options }));
           if (outcome === 'done') return rmSync(join(file, '..'), { recursive: true });
@@ -95,7 +96,7 @@ async function change(context: Context, project: Project, { held, extension, bod
       );
       if (!changed) return;
       const made = changesBetween(now.content, content);
-      out.tell([`${key} is at version ${changed.version}.`, ...describeChanges(made)].join('\n  '));
+      out.tell(hangingIndent([`${key} is at version ${changed.version}.`, ...describeChanges(made)]));
       tellReplacedTexts(context, key, made);
       return await tellUnpromoted({ api, out }, project, [held.key]);
     } catch (error) {
@@ -140,10 +141,10 @@ async function trying(file: string, work: () => Promise<void>): Promise<'done' |
     await work();
     return 'done';
   } catch (error) {
-    if (error instanceof Mistake) return error.message.split('\n').map((message) => ({ message, line: error.line }));
+    if (error instanceof Mistake) return toLines(error.lines).map((message) => ({ message, line: error.line }));
     if (error instanceof Refusal && error.isOfContent && error.code !== 'version-conflict')
       return error.lines.map((message) => ({ message }));
-    process.stderr.write(`Your text is in ${file}\n`);
+    printMessage(`Your text is in ${file}`);
     throw error;
   }
 }

@@ -28,7 +28,7 @@ export const getCommand = (): Command =>
             ? requireConfig(api, project, place.key)
             : api.get<StoredConfig>(path, { at: asOf }));
         const value = valueIn(content, place);
-        if (raw) out.write(typeof value === 'string' ? value : jsonText(value));
+        if (raw) out.raw(typeof value === 'string' ? value : jsonText(value));
         else out.value(value);
       }),
     );

@@ -65,11 +65,8 @@ export const rollbackCommand = (): Command =>
           return api.change<StoredConfig>('POST', `${pathOf(project, key)}/rollback`, body);
         });
         if (!changed) return;
-        const lines = describeChanges(changesBetween(held.content, changed.content)).map((line) => `  ${line}\n`);
-        out.object(
-          changed,
-          `${key} is at version ${changed.version}, as it was in ${targetVersion}.\n${lines.join('')}`,
-        );
+        const lines = describeChanges(changesBetween(held.content, changed.content)).map((line) => `  ${line}`);
+        out.object(changed, [`${key} is at version ${changed.version}, as it was in ${targetVersion}.`, ...lines]);
         await tellUnpromoted({ api, out }, project, [key]);
       }),
     );

@@ -82,8 +82,8 @@ export const setCommand = (): Command =>
         );
         if (!changed) return;
         const made = changesBetween(held.content, content);
-        const lines = describeChanges(made).map((line) => `  ${line}\n`);
-        out.object(changed, `${key} is at version ${changed.version}.\n${lines.join('')}`);
+        const lines = describeChanges(made).map((line) => `  ${line}`);
+        out.object(changed, [`${key} is at version ${changed.version}.`, ...lines]);
         tellReplacedTexts(context, key, made);
         await tellUnpromoted({ api, out }, project, [key]);
       }),

@@ -60,6 +60,6 @@ async function compareVersions(
   const to = given ?? (await requireConfig(api, project, key)).version;
   const compared = await api.get<Compared>(`${pathOf(project, key)}/diff`, { from, to });
   const lines = [...describeSchemas(compared), ...describeChanges(compared.changes)];
-  out.object(compared, lines.map((line) => `${line}\n`).join(''));
+  out.object(compared, lines);
   if (lines.length === 0) out.tell(`${key} is the same in versions ${from} and ${to}.`);
 }

@@ -8,7 +8,6 @@ import { Unreachable } from '../api/send-request';
 import { aCommand, running } from '../command-line/command';
 import type { Output } from '../command-line/output';
 import { count } from '../command-line/output';
-import { harmlessText } from '../command-line/table';
 import { requireKey } from './config-place';
 import { changesBetween, describeChanges } from './describe-changes';
 
@@ -81,11 +80,11 @@ class WatchedConfigs {
     if (content === undefined) this.#held?.delete(key);
     else this.#held?.set(key, seen);
     const told = { key, version, content: content ?? null, ...(content === undefined && { deleted: true }) };
-    if (this.out.format === 'json') this.out.write(jsonText(told));
-    else if (this.out.format === 'yaml') this.out.write(`---\n${yamlText(told)}`);
-    else if (content === undefined) this.out.write(`${key}  deleted`);
-    else if (before === undefined) this.out.write(`${key} ${version}  + ${harmlessText(jsonText(content))}`);
-    else this.out.write(`${key} ${version}  ${describeDifference(before, content)}`);
+    if (this.out.format === 'json') this.out.json(jsonText(told));
+    else if (this.out.format === 'yaml') this.out.raw(`---\n${yamlText(told)}`);
+    else if (content === undefined) this.out.print(`${key}  deleted`);
+    else if (before === undefined) this.out.print(`${key} ${version}  + ${jsonText(content)}`);
+    else this.out.print(`${key} ${version}  ${describeDifference(before, content)}`);
   }
 }
 

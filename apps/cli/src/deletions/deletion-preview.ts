@@ -2,6 +2,7 @@ import type { Api } from '../api/api';
 import { Refusal } from '../api/refusal';
 import { count } from '../command-line/output';
 import { stop } from '../command-line/stopped';
+import { hangingIndent } from '../command-line/terminal-text';
 
 /** What a deletion would take away, as the server tells it. */
 export interface DeletionPreview {
@@ -76,6 +77,9 @@ interface Deletion {
 export async function requireYes(api: Api, { path, what, kind, yes }: Deletion): Promise<DeletionPreview | undefined> {
   const preview = await previewDeletion(api, path);
   if (!yes)
-    stop('failed', [`This would delete ${what}.`, ...describeUse(preview, kind), 'To do it, add --yes.'].join('\n  '));
+    stop(
+      'failed',
+      hangingIndent([`This would delete ${what}.`, ...describeUse(preview, kind), 'To do it, add --yes.']),
+    );
   return preview;
 }

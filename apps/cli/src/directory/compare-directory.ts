@@ -3,6 +3,7 @@ import type { Change, JsonValue } from '@config-guardian/values';
 import type { Api } from '../api/api';
 import type { Context } from '../command-line/command';
 import { stop } from '../command-line/stopped';
+import { hangingIndent } from '../command-line/terminal-text';
 import { findSchema } from '../configs/find-schema';
 import type { StoredConfig } from '../configs/stored-config';
 import { changesBetween, describeChanges } from '../configs/describe-changes';
@@ -148,9 +149,7 @@ export function differencesIn({ plan, files, server }: Compared): readonly Diffe
   ].sort((one, other) => (one.key < other.key ? -1 : 1));
 }
 
-export const describeDifferences = (differences: readonly Difference[]): string =>
-  differences
-    .map(({ key, state, changes }) =>
-      [`${marks[state]} ${key}${remarks[state]}`, ...describeChanges(changes)].join('\n    ').concat('\n'),
-    )
-    .join('');
+export const describeDifferences = (differences: readonly Difference[]): readonly string[] =>
+  differences.flatMap(({ key, state, changes }) =>
+    hangingIndent([`${marks[state]} ${key}${remarks[state]}`, ...describeChanges(changes)], 4),
+  );

@@ -16,15 +16,12 @@ export function requireNoConflict({ plan, notes, project, target }: Compared, di
     ? `${project.name} has something else than at the last pull, or there was none.`
     : `${project.name} has neither what the base has nor what the files have.`;
   const place = notes ? '' : 'In a clone: ';
-  stop(
-    'differs',
-    [
-      `Nothing was changed. ${keys.replaceAll(' ', ', ')}: ${why} cg diff shows it. ` +
-        `${place}cg pull ${directory} ${keys} --force${target} brings it, and keeps your text in ${replacedFilesOf(directory)}.`,
-      ...conflicts.flatMap((conflict) => describeConflict(conflict, target)),
-      ...(notes ? [] : ['Commit what you decide there. The next run goes on from it.']),
-    ].join('\n'),
-  );
+  stop('differs', [
+    `Nothing was changed. ${keys.replaceAll(' ', ', ')}: ${why} cg diff shows it. ` +
+      `${place}cg pull ${directory} ${keys} --force${target} brings it, and keeps your text in ${replacedFilesOf(directory)}.`,
+    ...conflicts.flatMap((conflict) => describeConflict(conflict, target)),
+    ...(notes ? [] : ['Commit what you decide there. The next run goes on from it.']),
+  ]);
 }
 
 /** What both sides have, and how to keep that of the file. */

@@ -62,7 +62,7 @@ export class GitFolder {
     ]);
     if (prefix.code === 127) return 'there is no git';
     const [, hash, seconds] = /^(\w+) (\d+)\n$/.exec(head.out.toString()) ?? [];
-    if (hash === undefined) return `git says: ${(prefix.err || head.err).trim()}`;
+    if (hash === undefined) return `git says: ${(prefix.err || head.err).trim().replace(/\s+/g, ' ')}`;
     const path = prefix.out.toString().replace(/\/?\n$/, '');
     return new GitFolder(directory, path, hash, Number(seconds) * 1_000);
   }

@@ -47,7 +47,11 @@ export interface RefusedFile {
 /** Reads all configs of the directory, or only these keys. Stops with a list of all mistakes in them. */
 export function readDirectory(directory: string, keys: readonly string[]): ReadonlyMap<string, LocalConfig> {
   const { configs, refused } = readFiles(directory, keys);
-  if (refused.length > 0) stop('differs', refused.map(({ message }) => message).join('\n'));
+  if (refused.length > 0)
+    stop(
+      'differs',
+      refused.map(({ message }) => message),
+    );
   return configs;
 }
 

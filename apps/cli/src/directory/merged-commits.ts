@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { hostname } from 'node:os';
 import { resolve } from 'node:path';
+import { shorten } from '@config-guardian/values';
 import type { Api } from '../api/api';
 import type { Context } from '../command-line/command';
 import { stop } from '../command-line/stopped';
@@ -24,7 +25,7 @@ const shortHash = 12;
 export function noteOfMerge({ base, folder: { head } }: Merge, note: string | undefined): string {
   const commits = `ince ${base.slice(0, shortHash)} (commit ${head})`;
   const why = (note ?? '').replace(new RegExp(`(?:^C| \\(c)ommit ${head}\\)?$`), '');
-  return why === '' ? `S${commits}` : `${why.slice(0, longestNote - commits.length - 3)}, s${commits}`;
+  return why === '' ? `S${commits}` : `${shorten(why, longestNote - commits.length - 3)}, s${commits}`;
 }
 
 /** What a pipeline applies: the commits after the base. */

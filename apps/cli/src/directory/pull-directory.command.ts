@@ -5,6 +5,8 @@ import { Option } from 'commander';
 import { aCommand, asOfOption, running } from '../command-line/command';
 import { count } from '../command-line/output';
 import { stop } from '../command-line/stopped';
+import type { Lines } from '../command-line/terminal-text';
+import { hangingIndent, toLines } from '../command-line/terminal-text';
 import { namesOfSchemas } from '../configs/find-schema';
 import type { StoredConfig } from '../configs/stored-config';
 import { fileFormats } from '../files/extensions';
@@ -51,7 +53,7 @@ export const pullCommand = (): Command =>
         );
         for (const { key, schemaId } of server.values()) schemas.set(key, names.get(schemaId) ?? '');
         makeFolder(directory);
-        const left = new Map<string, string>();
+        const left = new Map<string, Lines>();
         const isInConflict = new Set(plan.conflicts.map(({ key }) => key));
         /** Counts a file as written. What cannot be written stays as it is, and the others come all the same. */
         let written = 0;
@@ -97,10 +99,10 @@ export const pullCommand = (): Command =>
         );
         if (!force)
           for (const conflict of plan.conflicts)
-            left.set(
-              conflict.key,
-              ['It was changed here and on the server.', ...describeConflict(conflict, context.target)].join('\n  '),
-            );
+            left.set(conflict.key, [
+              'It was changed here and on the server.',
+              ...describeConflict(conflict, context.target),
+            ]);
         for (const { key, message } of damaged.values()) if (!server.has(key)) left.set(key, message);
         const gone = force ? [] : keysOfDeleted(compared);
         for (const key of gone)
@@ -109,10 +111,14 @@ export const pullCommand = (): Command =>
           );
         const keeps = `keeps your text in ${replacedFilesOf(directory)}`;
         const hint = `cg diff ${directory}${context.target} shows the differences; --force takes what the server has, and ${keeps}.`;
-        if (left.size > 0)
-          stop('differs', [...[...left].map(([key, why]) => `${key} is left as it is. ${why}`), hint].join('\n'));
+        if (left.size > 0) stop('differs', [...[...left].flatMap(describeSkipped), hint]);
       }),
     );
+
+function describeSkipped([key, why]: readonly [string, Lines]): readonly string[] {
+  const [reason, ...details] = toLines(why);
+  return hangingIndent([`${key} is left as it is. ${reason}`, ...details]);
+}
 
 /**
  * The unreadable files that --force may replace. Stops without --force, and when two files stand for one config: only their
@@ -127,7 +133,7 @@ function requireReplaceable(
   const areSingle = damaged.size === refused.length && [...damaged.keys()].every((key) => !files.has(key));
   if (refused.length === 0 || (force && areSingle)) return damaged;
   const hint = areSingle ? ['With --force they are replaced by what the server has, and a copy is kept.'] : [];
-  return stop('differs', [...refused.map(({ message }) => message), ...hint].join('\n'));
+  return stop('differs', [...refused.map(({ message }) => message), ...hint]);
 }
 
 /** Errors that concern one file name, while other files can be written. */
@@ -150,11 +156,11 @@ function endEarly(error: unknown, written: number, { notes, target }: Compared, 
   } catch {
     // Even this may be too much for the disk. The next pull finds that the files are those of the server.
   }
-  return stop(
-    'failed',
-    `${(error as Error).message}\nWrote ${count(written, 'file')} before that. The others are as they were, and ` +
+  return stop('failed', [
+    (error as Error).message,
+    `Wrote ${count(written, 'file')} before that. The others are as they were, and ` +
       `cg pull ${directory}${target} goes on with them.`,
-  );
+  ]);
 }
 
 /** The keys of configs whose files were deleted. */

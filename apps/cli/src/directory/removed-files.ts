@@ -40,13 +40,10 @@ export async function requireRemoved(
       if (elsewhere.has(name)) doubts.push(`${join(directory, name)} is left out by git, and may exist elsewhere.`);
   }
   if (doubts.length > 0)
-    stop(
-      'differs',
-      [
-        `Nothing was changed: --prune would delete ${keys.join(', ')}, and this may be no intention.`,
-        ...doubts,
-        whatIsRead,
-        `To delete a config all the same, name it: cg delete KEY --yes${target}`,
-      ].join('\n'),
-    );
+    stop('differs', [
+      `Nothing was changed: --prune would delete ${keys.join(', ')}, and this may be no intention.`,
+      ...doubts,
+      whatIsRead,
+      `To delete a config all the same, name it: cg delete KEY --yes${target}`,
+    ]);
 }

@@ -69,12 +69,14 @@ function requireSchemas(steps: readonly Step[], schemas: NamedSchemas): void {
     nameless.length === 1
       ? [`${first.path} is a new config`, 'it']
       : [`${first.path} and ${count(nameless.length - 1, 'other file')} are new configs`, 'them'];
-  stop(
-    'differs',
-    `${are}. Say which schema checks ${them}, in ${schemas.path}:\n` +
-      yamlFile.write(Object.fromEntries(nameless.map(({ key }) => [key, 'NAME']))) +
-      'cg schema list shows the names. To leave out files, name those that you mean: cg apply DIR KEY...',
-  );
+  stop('differs', [
+    `${are}. Say which schema checks ${them}, in ${schemas.path}:`,
+    ...yamlFile
+      .write(Object.fromEntries(nameless.map(({ key }) => [key, 'NAME'])))
+      .trimEnd()
+      .split('\n'),
+    'cg schema list shows the names. To leave out files, name those that you mean: cg apply DIR KEY...',
+  ]);
 }
 
 export const sendChangeset = (api: Api, request: object): Promise<Changeset> =>
@@ -98,7 +100,7 @@ export async function withPlaces<Made extends Changeset | undefined>(
   return errors.length === 0 ? made : stop('differs', describeErrors(errors, steps, target));
 }
 
-function describeErrors(errors: readonly InputError[], steps: readonly Step[], target: string): string {
+function describeErrors(errors: readonly InputError[], steps: readonly Step[], target: string): readonly string[] {
   const lines = errors.map(({ pointer = '', message }) => {
     const [, place = '', member, ...tokens] = tokensOf(pointer) ?? [];
     const step = steps[Number(place)];
@@ -108,5 +110,5 @@ function describeErrors(errors: readonly InputError[], steps: readonly Step[], t
     const where = tokens.length === 0 ? 'The value' : `/${tokens.join('/')}`;
     return `${path}:${fileFormats[extension].lineOf(file.text, tokens)}: ${where} ${message}`;
   });
-  return [...lines, ...waysToPut(errors, target), 'Nothing was changed.'].join('\n');
+  return [...lines, ...waysToPut(errors, target), 'Nothing was changed.'];
 }

@@ -7,6 +7,7 @@ import { aCommand, running } from '../command-line/command';
 import { shortText } from '../command-line/output';
 import { shellWord } from '../command-line/shell-word';
 import { stop } from '../command-line/stopped';
+import { hangingIndent } from '../command-line/terminal-text';
 import { requireKey } from '../configs/config-place';
 import type { SchemaChange } from '../configs/describe-changes';
 import { describeChanges, describeSchemas } from '../configs/describe-changes';
@@ -80,7 +81,7 @@ export const promoteCommand = (): Command =>
         );
         if (!promotion) return;
         const items = promotion.changesets.flatMap((changeset) => changeset.items);
-        out.object(promotion, items.map(describeItem).join(''));
+        out.object(promotion, items.flatMap(describeItem));
         for (const { key, pointer, value, parentValue } of promotion.kept)
           out.tell(`${name} keeps its own ${key}${pointer} ${shortText(value)}, not ${shortText(parentValue)}.`);
         for (const { key, pointer, value } of promotion.ended)
@@ -94,7 +95,7 @@ export const promoteCommand = (): Command =>
           items.flatMap((item) => item.errors ?? []),
           ` -p ${place}`,
         );
-        if (errors.length > 0) stop('differs', [...errors, ...ways].join('\n'));
+        if (errors.length > 0) stop('differs', [...errors, ...ways]);
         if (items.length === 0) return out.tell(`${name} has everything already.`);
         for (const { key, operation } of items)
           if (operation === 'delete' && !dryRun)
@@ -114,11 +115,12 @@ async function tellUntried(context: Context, parent: Project, environment: Proje
   context.out.tell(`This came from ${parent.name} itself. To bring only what ${name} has: --from ${shellWord(name)}`);
 }
 
-const describeItem = (item: Item): string =>
-  [
-    `${item.operation} ${item.key}${item.version === null ? '' : ` ${item.version}`}`,
-    ...describeSchemas(item),
-    ...describeChanges(item.changes ?? []),
-  ]
-    .join('\n    ')
-    .concat('\n');
+const describeItem = (item: Item): readonly string[] =>
+  hangingIndent(
+    [
+      `${item.operation} ${item.key}${item.version === null ? '' : ` ${item.version}`}`,
+      ...describeSchemas(item),
+      ...describeChanges(item.changes ?? []),
+    ],
+    4,
+  );

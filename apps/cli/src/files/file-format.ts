@@ -1,5 +1,7 @@
 import { isSameJsonValue } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
+import type { Lines } from '../command-line/terminal-text';
+import { toLines } from '../command-line/terminal-text';
 
 /** A file format for the content of a config. Numbers keep their text. */
 export interface FileFormat {
@@ -16,11 +18,11 @@ export interface FileFormat {
 /** A mistake in a file. The message says what is wrong and what is accepted. */
 export class Mistake extends Error {
   constructor(
-    message: string,
+    readonly lines: Lines,
     /** Counted from 1; undefined when it concerns the whole file. */
     readonly line?: number,
   ) {
-    super(message);
+    super(toLines(lines).join('\n'));
   }
 }
 

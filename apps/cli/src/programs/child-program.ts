@@ -4,6 +4,7 @@ import { closeSync, openSync } from 'node:fs';
 import type { Signal } from '../command-line/signals';
 import { shellCode } from '../command-line/signals';
 import { stop } from '../command-line/stopped';
+import { printMessage } from '../command-line/terminal-text';
 
 /** Starts a program with the input and output of this one. `advice` is for too many variables. */
 export function startProgram(
@@ -29,9 +30,7 @@ export async function endOfProgram(child: ChildProcess, name: string): Promise<n
     });
   } catch (error) {
     const isMissing = (error as NodeJS.ErrnoException).code === 'ENOENT';
-    process.stderr.write(
-      isMissing ? `There is no program "${name}".\n` : `"${name}" cannot be run: ${(error as Error).message}\n`,
-    );
+    printMessage(isMissing ? `There is no program "${name}".` : `"${name}" cannot be run: ${(error as Error).message}`);
     return isMissing ? 127 : 126;
   }
 }

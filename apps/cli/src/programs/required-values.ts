@@ -1,5 +1,6 @@
 import { tokensOf } from '@config-guardian/values';
 import { stop } from '../command-line/stopped';
+import { hangingIndent } from '../command-line/terminal-text';
 import type { Project } from '../projects/find-project';
 import type { UsedSecret } from '../secrets/secrets';
 import { describePlaceOf } from '../secrets/secrets';
@@ -21,12 +22,12 @@ export function requireValues(secrets: readonly UsedSecret[], { name }: Project,
   const [are, own] = missing.length === 1 ? ['is a secret', 'its value'] : ['are secrets', 'their values'];
   stop(
     'failed',
-    [
+    hangingIndent([
       `${missing.map(describePlaceOf).join(', ')} ${are}. Only services get ${own}: they read with the API key of ${name}.`,
       'To run a program with the values, as a service does: cg agent --restart',
       ...(variable === undefined || isMounted
         ? ['Name only configs without secrets.']
         : [`To use a value of your own here, set the variable ${variable} before cg run.`]),
-    ].join('\n  '),
+    ]),
   );
 }

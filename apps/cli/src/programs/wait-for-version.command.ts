@@ -4,6 +4,7 @@ import { Option } from 'commander';
 import { aCommand, durationMs, running, wholeNumber } from '../command-line/command';
 import { count } from '../command-line/output';
 import { stop } from '../command-line/stopped';
+import { hangingIndent } from '../command-line/terminal-text';
 import { requireKey } from '../configs/config-place';
 import { pathOf, requireConfig } from '../configs/stored-config';
 
@@ -49,15 +50,15 @@ export const waitCommand = (): Command =>
             const missing = missingIn(instances, modIndex);
             if (missing.length === 0)
               return out.tell(
-                [
+                hangingIndent([
                   `Version ${wanted} of ${key} is everywhere: ${count(instances.items.length, 'instance')}.`,
                   ...instances.items.flatMap(({ app, instance, refused }) =>
                     refused ? [`${app} ${instance} gets no further one: its API key was replaced`] : [],
                   ),
-                ].join('\n  '),
+                ]),
               );
             if (Date.now() > deadline)
-              stop('differs', [`Not everybody has version ${wanted} of ${key}:`, ...missing].join('\n  '));
+              stop('differs', hangingIndent([`Not everybody has version ${wanted} of ${key}:`, ...missing]));
             await wait(pauseMs);
           }
         });

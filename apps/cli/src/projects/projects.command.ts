@@ -2,6 +2,7 @@ import type { Command } from 'commander';
 import type { Api } from '../api/api';
 import { aCommand, aGroup, durationMs, running } from '../command-line/command';
 import { stop } from '../command-line/stopped';
+import { hangingIndent } from '../command-line/terminal-text';
 import type { Deleted, DeletedKind } from '../deletions/deleted-things';
 import { describeReturn, findDeleted, listDeleted, restoreAs } from '../deletions/deleted-things';
 import { describeProcesses, describeUnasked, requireYes } from '../deletions/deletion-preview';
@@ -104,7 +105,7 @@ async function requireUnused(api: Api, project: Project, given: string): Promise
     ...unreachableNodes.map(describeUnasked),
     'With --grace 24h it works beside the new one for a day. --yes ends it now.',
   ];
-  stop('failed', lines.join('\n  '));
+  stop('failed', hangingIndent(lines));
 }
 
 const deleteCommand = (): Command =>

@@ -1,6 +1,7 @@
 import type { Api } from '../api/api';
 import { isId } from '../api/api';
 import { stop } from '../command-line/stopped';
+import { hangingIndent } from '../command-line/terminal-text';
 import type { ChangeRequest, WholeRequest } from './request';
 
 const waitingStates = ['open', 'approved', 'rejected', 'failed'] as const;
@@ -24,7 +25,7 @@ export async function findRequest(api: Api, given: string): Promise<WholeRequest
   if (other)
     stop(
       'failed',
-      [`Several requests begin with ${given}:`, ...found.map((one) => `${one.id} ${one.title}`)].join('\n  '),
+      hangingIndent([`Several requests begin with ${given}:`, ...found.map((one) => `${one.id} ${one.title}`)]),
     );
   return api.get(`/v1/requests/${only.id}`);
 }

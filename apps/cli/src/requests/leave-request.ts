@@ -1,4 +1,5 @@
 import type { JsonValue } from '@config-guardian/values';
+import { shorten } from '@config-guardian/values';
 import { agrees } from '../account/ask';
 import type { InputError } from '../api/refusal';
 import { Refusal } from '../api/refusal';
@@ -96,12 +97,10 @@ export function changeOneOrRequest<Made>(
       if (!(error instanceof Refusal)) throw error;
       error.advice = waysToPut(error.errors, context.target);
       if (error.errors.some(({ pointer }) => pointer?.startsWith(ofContent)))
-        throw new Mistake(
-          [
-            ...error.errors.map(({ pointer = '', message }) => `${pointer.replace(ofContent, '')} ${message}`.trim()),
-            ...error.advice,
-          ].join('\n'),
-        );
+        throw new Mistake([
+          ...error.errors.map(({ pointer = '', message }) => `${pointer.replace(ofContent, '')} ${message}`.trim()),
+          ...error.advice,
+        ]);
       // The caller knows of no list in which this is the first.
       const [first] = error.errors;
       if (first?.pointer === '/items/0') error.message = first.message;
@@ -120,7 +119,7 @@ async function leaveRequest(
   const { timeZone, publishAt, until } = times;
   if (publishAt !== undefined) out.tell(`To be published on ${describeMoment(publishAt, timeZone)}.`);
   if (until !== undefined) out.tell(`To end on ${describeMoment(until, timeZone)}.`);
-  const body = { ...wanted, title: wanted.title.slice(0, longestTitle), ...times };
+  const body = { ...wanted, title: shorten(wanted.title, longestTitle), ...times };
   const left = await api.change<WholeRequest>('POST', '/v1/requests', body);
   showItems(out, left);
   for (const line of describeLeft(left, target)) out.tell(line);

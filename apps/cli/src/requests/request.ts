@@ -1,8 +1,8 @@
-import { harmlessText } from '../command-line/table';
 import type { Change } from '@config-guardian/values';
 import type { Api } from '../api/api';
 import type { InputError } from '../api/refusal';
 import type { Output } from '../command-line/output';
+import { hangingIndent } from '../command-line/terminal-text';
 import type { SchemaChange } from '../configs/describe-changes';
 import { describeChanges, describeSchemas } from '../configs/describe-changes';
 import type { Project } from '../projects/find-project';
@@ -68,24 +68,27 @@ export const shortId = ({ id }: Pick<ChangeRequest, 'id'>): string => id.slice(0
 const marks = { create: '+', update: '~', rollback: '~', delete: '-' } as const;
 
 /** What it changes, as `cg diff` shows it. */
-export const describeItems = (items: readonly RequestItem[], placeOf?: (projectId: string) => string): string =>
+export const describeItems = (
+  items: readonly RequestItem[],
+  placeOf?: (projectId: string) => string,
+): readonly string[] =>
   items
     .toSorted((one, other) => (one.key < other.key ? -1 : 1))
-    .map(({ projectId, key, operation, changes, errors, ...item }) =>
-      [
-        `${marks[operation]} ${key}${placeOf ? `  (${placeOf(projectId)})` : ''}`,
-        ...describeSchemas(item),
-        ...describeChanges(changes),
-        ...errors.map(
-          ({ pointer = '', message }) => `${pointer.replace(/^\/items\/\d+(?:\/content)?/, '')} ${message}`,
-        ),
-      ]
-        .join('\n    ')
-        .concat('\n'),
-    )
-    .join('');
+    .flatMap(({ projectId, key, operation, changes, errors, ...item }) =>
+      hangingIndent(
+        [
+          `${marks[operation]} ${key}${placeOf ? `  (${placeOf(projectId)})` : ''}`,
+          ...describeSchemas(item),
+          ...describeChanges(changes),
+          ...errors.map(
+            ({ pointer = '', message }) => `${pointer.replace(/^\/items\/\d+(?:\/content)?/, '')} ${message}`,
+          ),
+        ],
+        4,
+      ),
+    );
 
-export async function describeRequest(api: Api, request: WholeRequest): Promise<string> {
+export async function describeRequest(api: Api, request: WholeRequest): Promise<readonly string[]> {
   const places = new Map<string, string>();
   for (const id of request.projectIds)
     places.set(id, await describePlace(api, await api.get<Project>(`/v1/projects/${id}`)));
@@ -108,9 +111,8 @@ export async function describeRequest(api: Api, request: WholeRequest): Promise<
     }),
   ];
   const placeOf = places.size > 1 ? (projectId: string): string => places.get(projectId) ?? projectId : undefined;
-  // What people wrote stays on its line: it must not look like something that cg says.
-  const head = lines.map((line) => harmlessText(line.replace(/\s*\n\s*/g, ' ')));
-  return `${head.join('\n')}\n${describeItems(request.items, placeOf)}`;
+  const head = lines.map((line) => line.replace(/\s*\n\s*/g, ' '));
+  return [...head, ...describeItems(request.items, placeOf)];
 }
 
 /** After somebody else has changed one of its configs. */

@@ -4,7 +4,6 @@ import type { Api } from '../api/api';
 import { Refusal, withinContent } from '../api/refusal';
 import type { Context } from '../command-line/command';
 import { aCommand, aGroup, noteOption, running } from '../command-line/command';
-import { harmlessText } from '../command-line/table';
 import { readValue } from '../configs/given-value';
 import { findSchema } from '../configs/find-schema';
 import type { Deleted, DeletedKind } from '../deletions/deleted-things';
@@ -117,7 +116,7 @@ async function tellBroken(api: Api, error: unknown): Promise<never> {
     errors.map(({ pointer = '', message }) => {
       const place = placeOf ? `${placeOf(projectId)} ` : '';
       const within = withinContent(pointer);
-      return harmlessText(`  ${place}${key}${within && `#${within}`} ${message}`);
+      return `  ${place}${key}${within && `#${within}`} ${message}`;
     }),
   );
   const left = lines.length - mostLines;

@@ -20,5 +20,5 @@ const wayToPut = (name: string, target: string): string => `To put it: cg secret
 export async function requireSecret({ api, target }: Context, project: Project, name: string): Promise<void> {
   if ((await secretsOf(api, project)).length > 0) return;
   const place = await describePlace(api, project);
-  stop('differs', `${place} has no secret yet, so services would get the name for a value.\n${wayToPut(name, target)}`);
+  stop('differs', [`${place} has no secret yet, so services would get the name for a value.`, wayToPut(name, target)]);
 }

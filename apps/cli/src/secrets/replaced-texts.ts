@@ -3,6 +3,7 @@ import type { Change, JsonValue } from '@config-guardian/values';
 import type { Context } from '../command-line/command';
 import { shellWord } from '../command-line/shell-word';
 import { stop } from '../command-line/stopped';
+import { hangingIndent } from '../command-line/terminal-text';
 import type { StoredConfig } from '../configs/stored-config';
 import type { Project } from '../projects/find-project';
 import { describePlaceOf, secretsOf, usedSecrets } from './secrets';
@@ -25,11 +26,11 @@ export async function requireKeptSecrets(
   const { name } = lost;
   stop(
     'failed',
-    [
+    hangingIndent([
       `${describePlaceOf(lost)} is the secret ${name}. Nothing was changed.`,
       `To give the secret another value: cg secret set ${shellWord(name)}${target}`,
       'To put a text there that everybody can read, add --plain.',
-    ].join('\n  '),
+    ]),
   );
 }
 

@@ -6,6 +6,7 @@ import type { Context } from '../command-line/command';
 import { aCommand, aGroup, running, wholeNumber } from '../command-line/command';
 import { shellWord } from '../command-line/shell-word';
 import { stop } from '../command-line/stopped';
+import { hangingIndent } from '../command-line/terminal-text';
 import type { Project } from '../projects/find-project';
 import { tellNamed, tellWhoGetsIt } from './describe-secret';
 import { readSecret } from './given-secret';
@@ -117,11 +118,11 @@ const deleteCommand = (): Command =>
         if (!yes)
           stop(
             'failed',
-            [
+            hangingIndent([
               `This would delete the secret ${shellWord(name)} of ${project.name}.`,
               'No config refers to it. Its value cannot come back.',
               'To do it, add --yes.',
-            ].join('\n  '),
+            ]),
           );
         await api.change('DELETE', `${pathOfSecrets(project)}/${encodeURIComponent(name)}`, undefined, {
           expectedVersion,

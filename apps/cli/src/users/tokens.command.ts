@@ -3,6 +3,7 @@ import type { Command } from 'commander';
 import { aCommand, aGroup, running, wholeNumber } from '../command-line/command';
 import { showOnce } from '../command-line/new-secret';
 import { stop } from '../command-line/stopped';
+import { hangingIndent } from '../command-line/terminal-text';
 import { findUser } from './find-user';
 import { roleNames } from './roles.command';
 
@@ -98,7 +99,7 @@ const revokeCommand = (): Command =>
             use,
             'It cannot come back: what uses it needs a new one.',
           ];
-          stop('failed', [...lines, 'To do it, add --yes.'].join('\n  '));
+          stop('failed', hangingIndent([...lines, 'To do it, add --yes.']));
         }
         await api.change('DELETE', `${path}/${only.id}`);
         out.tell(`The token ${only.name} has ended.`);

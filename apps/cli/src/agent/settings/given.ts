@@ -1,4 +1,4 @@
-import { jsonText } from '@config-guardian/values';
+import { jsonText, shorten } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { stop } from '../../command-line/stopped';
 
@@ -14,5 +14,5 @@ export type GivenOptions = Readonly<Record<string, GivenOption>>;
 /** Says what was wrong, where, and what is accepted. */
 export function refuse({ place, value }: GivenOption, accepted: string): never {
   const shown = jsonText(value);
-  return stop('failed', `${place} takes ${accepted}, not ${shown.length > 100 ? `${shown.slice(0, 100)}…` : shown}.`);
+  return stop('failed', `${place} takes ${accepted}, not ${shorten(shown, 101)}.`);
 }

@@ -1,0 +1,27 @@
+/**
+ * Human-readable output. A string is always exactly one line, so a line break in an interpolated name or note cannot
+ * forge a line. Pass an array for several lines.
+ */
+export type Lines = string | readonly string[];
+
+/** C0 and C1 controls except tab, bidirectional controls, and the Unicode line and paragraph separators. */
+const controls = /[^\P{Cc}\t]|[\p{Bidi_Control}\u2028\u2029]/gu;
+
+/** Replaces the characters that a terminal would act on with their JSON escapes. */
+export const escapeControls = (text: string): string =>
+  text.replace(controls, (char) => (char === '\n' ? '\\n' : `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`));
+
+export const toLines = (lines: Lines): readonly string[] => (typeof lines === 'string' ? [lines] : lines);
+
+/** Renders output for a terminal. Everything that `cg` prints for people goes through this function. */
+export const terminalText = (lines: Lines): string =>
+  toLines(lines)
+    .map((line) => `${escapeControls(line)}\n`)
+    .join('');
+
+/** Prints a message on stderr. */
+export const printMessage = (lines: Lines): void => void process.stderr.write(terminalText(lines));
+
+/** Indents all lines but the first. */
+export const hangingIndent = (lines: readonly string[], width = 2): readonly string[] =>
+  lines.map((line, index) => (index === 0 ? line : ' '.repeat(width) + line));
