@@ -26,6 +26,7 @@ spec:
                 - --url=http://config-guardian.config:8080
                 - --api-key-file=/run/secrets/config-guardian/api-key
                 - --app=report
+                - --safe-env
                 - --write=report=/configs/report.yaml
               securityContext:
                 allowPrivilegeEscalation: false

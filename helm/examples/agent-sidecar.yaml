@@ -33,6 +33,7 @@ spec:
             - --url=http://config-guardian.config:8080
             - --api-key-file=/run/secrets/config-guardian/api-key
             - --app=shop
+            - --safe-env
             - --write-dir=/configs
             - --signal=HUP:shop
           startupProbe:

@@ -2,7 +2,10 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { CommandLine, like } from '../support/command-line';
-import { describeUnless, withoutTools } from '../support/lacking';
+import { eventually } from '../support/eventually';
+import { describeUnless, itUnless, withoutTools } from '../support/lacking';
+import { asPid1, childrenOf, killProcessesIn, processesIn, server } from '../support/supervision';
+import { Supervisor, withoutPidNamespaces } from '../support/supervision';
 import type { TestProject, World } from '../support/world';
 import { aWorld } from '../support/world';
 
@@ -32,6 +35,7 @@ describeUnless(lacking, 'cg as one file, where there is no Node', () => {
   }, 600_000);
   afterAll(async () => {
     delete process.env['TEST_CG'];
+    if (shell) killProcessesIn(shell);
     shell?.remove();
     await world?.close();
   });
@@ -66,6 +70,26 @@ describeUnless(lacking, 'cg as one file, where there is no Node', () => {
       ...{ code: 3, out: 'port: 8443\n' },
       err: like(/Listens at 127[^]*Follows 1 config/),
     });
+  });
+
+  it('forwards SIGUSR1 without opening a debugger, and stops every process of a service', async () => {
+    const run = Supervisor.start(shell, ['run', '--', 'sh', '-c', `${server} fork; exit $?`]);
+    await run.prints('worker has');
+    run.child.kill('SIGUSR1');
+    await run.prints('server SIGUSR1');
+    expect([await run.stop(), processesIn(shell), run.err]).toEqual(['SIGTERM', [], '']);
+  });
+
+  itUnless(withoutPidNamespaces(), 'reaps orphans as PID 1, and stops cleanly', async () => {
+    shell.write('key', project.apiKey);
+    const args = ['agent', '--api-key-file', 'key', '--app', 'shop', '--', 'sh', '-c', `(true &); ${server}; exit $?`];
+    const agent = Supervisor.start(shell, args, asPid1);
+    await agent.prints('server has');
+    const [init = NaN] = childrenOf(agent.child.pid);
+    await eventually('the agent is the only child of PID 1', (seen) => seen(childrenOf(init)).length === 1);
+    process.kill(init, 'SIGTERM');
+    expect(await agent.exited).toBe(0);
+    expect(agent.err).not.toContain('warning');
   });
 
   it('runs programs, and completes in a shell', async () => {

@@ -44,6 +44,7 @@ describe.each(agentExamples.map((object) => [object.kind, object] as const))('th
 
   it('is given options that it has', () => {
     expect(given.slice(0, 2)).toEqual(['cg', 'agent']);
+    expect(given).toContain('--safe-env');
     const asked = given.slice(2).map((word) => word.replace(/=.*/s, ''));
     expect(asked.filter((word) => !flags.includes(word))).toEqual([]);
   });

@@ -1,4 +1,4 @@
-import type { ChildProcess } from 'node:child_process';
+import type { ChildProcess, SpawnOptions } from 'node:child_process';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -58,6 +58,11 @@ export class CommandLine {
   start(given: readonly string[], variables: Variables = {}, detached = false): ChildProcess {
     const [name, ...words] = program();
     return spawn(name, [...words, ...given], { ...this.#options(variables), stdio: 'pipe', detached });
+  }
+
+  /** The command and the spawn options of `cg`, for tests that start it through another program. */
+  invocation(args: readonly string[]): { readonly command: readonly string[]; readonly options: SpawnOptions } {
+    return { command: [...program(), ...args], options: this.#options({}) };
   }
 
   /** Runs `cg` on its own terminal. Types each answer when its prompt appears, or lets the test do something else. */

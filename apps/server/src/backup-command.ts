@@ -1,4 +1,5 @@
 // Crontabs call this file: the same as `config-guardian backup`.
+import './common/no-debugger';
 import { backupCommand, run } from './operator/program';
 
 void run(backupCommand('npm run backup --'), process.argv.slice(2));

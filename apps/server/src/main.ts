@@ -1,4 +1,5 @@
 // Service units and images start a node by this file: the same as `config-guardian start`.
+import './common/no-debugger';
 import { start } from './operator/start';
 
 const ignored = process.argv.slice(2).join(' ');

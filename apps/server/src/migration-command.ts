@@ -1,3 +1,4 @@
+import './common/no-debugger';
 import 'reflect-metadata';
 import { revertMigration } from './database/revert-migration';
 import { runMigrations } from './database/run-migrations';

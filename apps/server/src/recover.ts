@@ -1,4 +1,5 @@
 // Runbooks call this file: the same as `config-guardian recover`.
+import './common/no-debugger';
 import { recoverCommand, run } from './operator/program';
 
 void run(recoverCommand('npm run recover --'), process.argv.slice(2));

@@ -1,4 +1,5 @@
 // Runbooks call this file: the same as `config-guardian reset-password`.
+import './common/no-debugger';
 import { resetPassword } from './operator/reset-password';
 
 void resetPassword(process.argv.slice(2)).then((code) => (process.exitCode = code));

@@ -50,7 +50,7 @@ describe('developing', () => {
 
   it.each(['SIGTERM', 'SIGINT'] as const)('run: without a terminal it passes on %s', async (signal) => {
     await make('app', { port: 80 });
-    const program = `trap "echo ended; exit 5" ${signal.slice(3)}; echo ready; while :; do sleep 0.05; done`;
+    const program = `trap "echo ended; exit 5" ${signal.slice(3)}; echo ready; while :; do sleep 0.05; done 2>&-`;
     const child = shell.start(['run', 'app', '--', 'sh', '-c', program], {}, true);
     child.stdout?.on('data', (text) => void (String(text).includes('ready') && child.kill(signal)));
     expect(await endOf(child)).toEqual({ code: 5, out: 'ready\nended\n', err: '' });

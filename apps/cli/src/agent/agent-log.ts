@@ -4,6 +4,8 @@ export type LogFormat = 'text' | 'json';
 
 /** One line on stderr for each thing that happened. Callers name configs and versions, and never a value. */
 export class AgentLog {
+  readonly #standing = new Map<string, readonly string[]>();
+
   constructor(
     private readonly format: LogFormat,
     private readonly write: (line: string) => void = (line) => void process.stderr.write(line),
@@ -17,6 +19,12 @@ export class AgentLog {
   /** For what somebody may have to look after. */
   warn(message: string, more: object = {}): void {
     this.#writeLine('warning', message, more);
+  }
+
+  /** For conditions that are checked after every change: logs only the messages that are new for this topic. */
+  warnOfNew(topic: string, messages: readonly string[]): void {
+    for (const message of messages) if (!this.#standing.get(topic)?.includes(message)) this.warn(message);
+    this.#standing.set(topic, messages);
   }
 
   #writeLine(level: 'info' | 'warning', message: string, more: object): void {

@@ -7,13 +7,20 @@ import { agentOptions, fileOption } from './settings/agent-options';
 import type { Flags } from './settings/given-options';
 
 const describeStrange = (word: string): string =>
-  `What is "${word}"? A command to start stands behind --, as in: cg agent --restart -- ${word} ...`;
+  `What is "${word}"? A command to start stands behind --, as in: cg agent --safe-env --restart -- ${word} ...`;
+
+const examples = `
+Examples, with CG_URL, CG_AGENT_API_KEY_FILE and CG_AGENT_APP set:
+  cg agent --safe-env --restart -- npm start
+  cg agent --safe-env --write checkout=/etc/shop/checkout.json --signal HUP:shop
+  cg agent --safe-env --once --write-dir /configs`;
 
 export function agentCommand(): Command {
   const command = aCommand('agent', 'keep files and a service current, whatever it is written in')
     .usage('[options] [-- COMMAND [ARGUMENT...]]')
     .argument('[words...]', 'behind --, the service to start once there are values')
     .addHelpText('after', '\nEach option can also be a variable, such as CG_AGENT_WRITE, or a line of --config.')
+    .addHelpText('after', examples)
     .action(async (words: readonly string[], flags: Flags) => {
       const given = process.argv.slice(2);
       const behind = given.includes('--') ? given.slice(given.indexOf('--') + 1) : [];
@@ -26,7 +33,9 @@ export function agentCommand(): Command {
         return;
       }
       const settings = await parseSettings(flags, process.env, behind.length > 0 ? behind : undefined);
-      const { runAgent } = await import('./agent.later.js');
+      const runAgent = settings.once
+        ? (await import('./write-once.later.js')).writeOnce
+        : (await import('./agent.later.js')).runAgent;
       // Connections that are still being made keep nobody waiting.
       process.exit(await runAgent(settings));
     });

@@ -1,8 +1,9 @@
 import { parseStored } from '@config-guardian/values';
 import type { Signal } from '../command-line/signals';
-import { handlingSignals } from '../command-line/signals';
-import { exitCodes } from '../command-line/stopped';
+import { handlingSignals, isStopSignal } from '../command-line/signals';
 import { configVariables } from '../programs/config-variables';
+import { initWarning } from '../programs/init-process';
+import { describeUnsafeVariables } from '../programs/unsafe-variables';
 import { AgentLog } from './agent-log';
 import { Bell } from './bell';
 import type { WriteResult } from './file-upkeep';
@@ -15,7 +16,7 @@ import type { Action } from './reload/reloads';
 import { Reloads } from './reload/reloads';
 import { SignalAction } from './reload/signal-action';
 import type { CommandAction } from './reload/command-action.later';
-import type { Service } from './service.later';
+import type { Service, ServiceVariables } from './service.later';
 import type { AgentSettings } from './settings/agent-settings';
 import { Turns } from './turns';
 
@@ -23,29 +24,11 @@ const [firstPauseMs, mostPauseMs] = [1_000, 60_000];
 /** How often the agent checks whether its files and the nodes are there. */
 const checkMs = 2_000;
 
-/** Resolves with the exit code when the agent has ended. */
-export const runAgent = (settings: AgentSettings): Promise<number> =>
-  settings.once ? writeOnce(settings) : keepUp(settings);
-
-/** For an init container, or what systemd runs before a service. */
-async function writeOnce(settings: AgentSettings): Promise<number> {
-  const log = new AgentLog(settings.log);
-  const projects = new FollowedProjects(settings, log, () => undefined);
-  // Whoever reloads the service is told what this run has changed.
-  const files = new FileUpkeep(settings, settings.signals.length + settings.commands.length > 0, log);
-  if (!(await projects.connect(AbortSignal.timeout(settings.waitMs)))) {
-    const late = `No node has told the configs within ${seconds(settings.waitMs)}`;
-    log.warn(files.areThere ? `${late}: the files stay as they are.` : `${late}, and there are no files from before.`);
-    return files.areThere ? 0 : exitCodes.failed;
-  }
-  const { problems, isMissing } = await files.write(projects);
-  for (const problem of problems) log.warn(problem);
-  await projects.close();
-  return problems.length > 0 || isMissing ? exitCodes.failed : 0;
-}
-
-/** What only some settings need is loaded with them, because the agent stays for months. */
-async function keepUp(settings: AgentSettings): Promise<number> {
+/**
+ * Resolves with the exit code when the agent has ended. Code that only some settings need is loaded on demand, because the
+ * agent runs for months.
+ */
+export async function runAgent(settings: AgentSettings): Promise<number> {
   const { service, commands, port } = settings;
   return new Agent(settings, {
     ...(service && (await import('./service.later.js'))),
@@ -85,7 +68,7 @@ class Agent {
       this.#hasNews = true;
       this.#bell.ring();
     });
-    const variables = (): Readonly<Record<string, string>> => (restart ? this.#variables() : {});
+    const variables = (): ServiceVariables => (restart ? this.#variables() : { variables: {}, withNul: [] });
     this.#service = service && loaded.Service && new loaded.Service(service, variables, stopTimeoutMs, log);
     const actions = this.#actions();
     this.#files = new FileUpkeep(settings, actions.length > 0, log);
@@ -98,7 +81,9 @@ class Agent {
     return handlingSignals(
       (received) => this.#handle(received),
       async () => {
-        const { port: settings } = this.settings;
+        const { port: settings, service, commands } = this.settings;
+        const warning = initWarning();
+        if (warning !== undefined && (service || commands.length > 0)) this.#log.warn(warning);
         // Probes ask it before there are values.
         const port = settings && (await this.loaded.openPort?.(settings, this.#projects));
         if (port) this.#log.info(`Listens at ${port.address}.`);
@@ -109,6 +94,7 @@ class Agent {
           return this.#service?.isStarted ? await this.#service.ended : 0;
         } finally {
           this.#end.abort();
+          await this.#files.cleanedUp();
           await port?.close();
         }
       },
@@ -129,6 +115,9 @@ class Agent {
 
   #handle(signal: Signal): void {
     if (this.#service?.isStarted) return this.#service.passOn(signal);
+    if (signal === 'SIGWINCH') return;
+    if (!isStopSignal(signal) && signal !== 'SIGHUP')
+      return this.#log.info(`Ignored ${signal}: there is no service to forward it to.`);
     this.#log.info(`Ends because of ${signal}.`);
     return this.#end.abort();
   }
@@ -142,6 +131,8 @@ class Agent {
       if (this.#end.signal.aborted) return;
       const { problems, isMissing, isKept } = await this.#turns.runNext(() => this.#write());
       withinMs = problems.length > 0 || isKept ? pauses.next() : Infinity;
+      // A stop signal may have arrived during the write.
+      if (this.#end.signal.aborted) return;
       for (const problem of problems) this.#log.warn(`${problem} Trying again in ${seconds(withinMs)}.`);
       if (problems.length > 0) continue;
       if (!isKept) pauses.reset();
@@ -154,7 +145,8 @@ class Agent {
     const hasNews = this.#hasNews;
     this.#hasNews = false;
     const result = await this.#files.write(this.#projects);
-    if (result.hasChanged || (hasNews && this.settings.restart)) this.#reloads.due();
+    if (result.hasChanged) this.#service?.filesChanged();
+    if (result.hasChanged || (hasNews && this.settings.restart && this.#service?.isOutdated())) this.#reloads.due();
     if (result.problems.length === 0 && !result.isKept) {
       this.#written = [...this.#written, { positions, reload: this.#reloads.newest }];
       this.#sayApplied();
@@ -181,25 +173,30 @@ class Agent {
     const isNeeded = (changedAt: number): boolean => !service?.hasStartedSince(changedAt);
     return [
       ...signals.map((one) => new SignalAction(one)),
-      ...(Command ? commands.map((command) => new Command(command, reloadTimeoutMs, isNeeded)) : []),
+      ...(Command ? commands.map((command) => new Command(command, reloadTimeoutMs, { isNeeded })) : []),
       ...(restart && service ? [service] : []),
     ];
   }
 
-  #variables(): Readonly<Record<string, string>> {
+  #variables(): ServiceVariables {
     const configs = this.#projects.keys().flatMap((key) => {
       const held = this.#projects.get(key);
       return held ? [{ key, content: parseStored(held.text) }] : [];
     });
-    const { variables, nested, misnamed, long, clashes } = configVariables(configs);
-    const warnOfLeftOut = (why: string, places: readonly string[]): void => {
-      if (places.length > 0) this.#log.warn(`Not among the variables, because ${why}: ${places.join(', ')}.`);
-    };
-    warnOfLeftOut('they are nested', nested);
-    warnOfLeftOut('no variable can have such a name', misnamed);
-    warnOfLeftOut('they are too long', long);
-    for (const { name, first, other } of clashes)
-      this.#log.warn(`${first} and ${other} both have ${name}: the variable has that of ${first}.`);
-    return variables;
+    const { safeEnv } = this.settings;
+    const { variables, nested, misnamed, long, withNul, unsafe, clashes } = configVariables(configs, safeEnv);
+    const leftOut = (why: string, fields: readonly string[]): readonly string[] =>
+      fields.length > 0 ? [`Not among the variables, because ${why}: ${fields.join(', ')}.`] : [];
+    this.#log.warnOfNew('variables', [
+      ...leftOut('they are nested', nested),
+      ...leftOut('no variable can have such a name', misnamed),
+      ...leftOut('they are too long', long),
+      ...leftOut('they contain a NUL character', withNul),
+      ...(unsafe.length > 0 ? [describeUnsafeVariables(unsafe, safeEnv)] : []),
+      ...clashes.map(
+        ({ name, first, other }) => `${first} and ${other} both have ${name}: the variable has that of ${first}.`,
+      ),
+    ]);
+    return { variables, withNul };
   }
 }

@@ -1,3 +1,5 @@
+import { isJsonObject, parseStored } from '@config-guardian/values';
+import { describeUnsafeVariables, isUnsafeVariable } from '../programs/unsafe-variables';
 import type { AgentLog } from './agent-log';
 import type { AgentValues } from './agent-values';
 import type { Output } from './files/output';
@@ -20,7 +22,11 @@ export interface WriteResult {
 export class FileUpkeep {
   readonly #outputs: readonly Output[];
 
-  constructor(settings: Pick<AgentSettings, 'files' | 'folder' | 'app' | 'mode'>, isReloaded: boolean, log: AgentLog) {
+  constructor(
+    private readonly settings: Pick<AgentSettings, 'files' | 'folder' | 'app' | 'mode' | 'safeEnv'>,
+    isReloaded: boolean,
+    private readonly log: AgentLog,
+  ) {
     const { files, folder, app, mode } = settings;
     this.#outputs = [
       ...files.map((file) => new WrittenFile(file, mode, isReloaded, log)),
@@ -48,7 +54,12 @@ export class FileUpkeep {
     for (const { reminder } of this.#outputs) reminder.clear();
   }
 
+  async cleanedUp(): Promise<void> {
+    for (const output of this.#outputs) await output.cleanedUp?.();
+  }
+
   async write(values: AgentValues): Promise<WriteResult> {
+    this.#warnOfUnsafeVariables(values);
     const problems: string[] = [];
     const done = new Set<string>();
     for (const output of this.#outputs)
@@ -58,5 +69,18 @@ export class FileUpkeep {
         problems.push((error as Error).message);
       }
     return { hasChanged: done.has('changed'), problems, isMissing: done.has('missing'), isKept: done.has('kept') };
+  }
+
+  /** A .env file becomes the environment of the program that loads it. */
+  #warnOfUnsafeVariables(values: AgentValues): void {
+    const { files, folder, safeEnv } = this.settings;
+    const messages = [...files, ...(folder?.files ?? [])].flatMap(({ key, path, format }) => {
+      const content = format === 'env' ? parseStored(values.get(key)?.text ?? '{}') : {};
+      const fields = (isJsonObject(content) ? Object.keys(content) : [])
+        .filter(isUnsafeVariable)
+        .map((name) => `${key}#/${name}`);
+      return fields.length > 0 ? [`${path}: ${describeUnsafeVariables(fields, safeEnv)}`] : [];
+    });
+    this.log.warnOfNew('env files', messages);
   }
 }

@@ -1,89 +1,161 @@
-import type { ChildProcess } from 'node:child_process';
-import type { Signal } from '../command-line/signals';
-import { endOfProgram, signalForwarder, startProgram } from '../programs/child-program';
+import { isDeepStrictEqual } from 'node:util';
+import { isStopSignal, shellCode } from '../command-line/signals';
+import { endOfProgram, fitsInEnvironment, startProgram, tooManyVariables } from '../programs/child-program';
+import type { ProcessTree } from '../programs/process-tree';
 import type { AgentLog } from './agent-log';
 import type { Action } from './reload/reloads';
 
-/** The service that the agent starts behind `--`. The agent ends when it ends, unless it was to start anew. */
+const defaultStopTimeoutMs = 30_000;
+const advice = 'Name only the configs that it needs: --keys KEY,KEY';
+
+export interface ServiceVariables {
+  readonly variables: Readonly<Record<string, string>>;
+  /** Fields that are missing from `variables` because their values contain a NUL character. */
+  readonly withNul: readonly string[];
+}
+
+/** One run of the service's command. */
+interface Instance {
+  readonly tree: ProcessTree;
+  readonly variables: ServiceVariables['variables'];
+  readonly startedAt: number;
+  readonly exitCode: Promise<number>;
+  hasStaleFiles: boolean;
+  /** Set once a restart has begun to stop it, so its exit does not end the agent. */
+  isReplaced: boolean;
+  /** Whether one of its processes needed SIGKILL. */
+  wasKilled: boolean;
+  /** The stop in progress. Resolves with the PIDs that survived it. */
+  stopping?: Promise<readonly number[]> | undefined;
+}
+
+/** The command after `--`. The agent exits when it does, except during a restart. */
 export class Service implements Action {
-  /** Resolves with the exit code that a shell would report. */
+  /** Resolves with the agent's exit code when no process of the service is left. */
   readonly ended: Promise<number>;
   #end: (code: number) => void = () => undefined;
-  #child: ChildProcess | undefined;
-  #startedAt = -Infinity;
-  /** Set while the present program has to end for the next one. */
-  #next: (() => void) | undefined;
+  #instance: Instance | undefined;
   #isEnding = false;
-  #isRunning = false;
-  readonly #forward = signalForwarder();
+  #stopSignal: NodeJS.Signals | undefined;
+  readonly #name: string;
 
   constructor(
     private readonly command: readonly string[],
-    private readonly variables: () => Readonly<Record<string, string>>,
-    private readonly stopTimeoutMs: number,
+    private readonly variables: () => ServiceVariables,
+    /** If undefined, the default applies, and a stop of the agent waits for the command itself without a limit. */
+    private readonly stopTimeoutMs: number | undefined,
     private readonly log: AgentLog,
   ) {
+    this.#name = command[0] ?? '';
     this.ended = new Promise((resolve) => (this.#end = resolve));
   }
 
   get isStarted(): boolean {
-    return this.#child !== undefined;
+    return this.#instance !== undefined;
   }
 
   hasStartedSince(moment: number): boolean {
-    return this.#startedAt > moment;
+    return this.#instance !== undefined && this.#instance.startedAt > moment;
   }
 
-  start(): void {
-    const [name = '', ...given] = this.command;
-    const variables = { ...process.env, ...this.variables() };
-    const child = startProgram(name, given, variables, 'Name only the configs that it needs: --keys KEY,KEY');
-    this.#child = child;
-    this.#isRunning = true;
-    this.#startedAt = performance.now();
-    this.log.info(`Started ${name}${child.pid === undefined ? '' : ` (${child.pid})`}.`, { pid: child.pid });
-    void endOfProgram(child, name).then((code) => {
-      this.#isRunning = false;
-      const next = this.#next;
-      this.#next = undefined;
-      if (next && !this.#isEnding) return next();
-      this.#isEnding = true;
-      this.log.info(`${name} has ended with exit code ${code}.`, { exitCode: code });
-      return this.#end(code);
-    });
+  filesChanged(): void {
+    if (this.#instance) this.#instance.hasStaleFiles = true;
   }
 
-  /** Passes a signal on. One that asks to end is also the end of a restart. */
-  passOn(signal: Signal): void {
-    if (signal !== 'SIGHUP') {
-      this.#isEnding = true;
-      this.log.info(`${signal}: waits until ${this.command[0]} has ended.`);
-    }
-    if (this.#child) this.#forward(this.#child, signal);
+  /** Whether the service was started with other files or variables than the current ones. */
+  isOutdated(): boolean {
+    if (!this.#instance) return false;
+    const { variables, withNul } = this.variables();
+    const { hasStaleFiles, isReplaced, variables: running } = this.#instance;
+    return hasStaleFiles || isReplaced || withNul.length > 0 || !isDeepStrictEqual(variables, running);
   }
 
-  /** Starts it anew, with the present values. */
-  async run(changedAt: number): Promise<string> {
-    const [name = ''] = this.command;
-    const child = this.#child;
-    if (!child || this.hasStartedSince(changedAt)) return `${name} has started with the new values.`;
-    // After a failed start there is none.
-    if (this.#isRunning) await this.#stop(child, name);
-    if (this.#isEnding) return `${name} has ended.`;
-    this.start();
-    return `Started ${name} anew.`;
+  start(variables = this.variables().variables): void {
+    const tree = startProgram(this.#name, this.command.slice(1), { ...process.env, ...variables }, advice);
+    const { pid } = tree.child;
+    const exitCode = endOfProgram(tree.child, this.#name);
+    const instance: Instance = {
+      tree,
+      variables,
+      exitCode,
+      startedAt: performance.now(),
+      hasStaleFiles: false,
+      isReplaced: false,
+      wasKilled: false,
+    };
+    this.#instance = instance;
+    this.log.info(`Started ${this.#name}${pid === undefined ? '' : ` (${pid})`}.`, { pid });
+    void exitCode.then(() => (instance.isReplaced ? undefined : this.#finish(instance)));
   }
 
-  async #stop(child: ChildProcess, name: string): Promise<void> {
-    const late = setTimeout(() => {
-      this.log.warn(`${name} did not end within ${this.stopTimeoutMs / 1_000} s, and is killed.`);
-      child.kill('SIGKILL');
-    }, this.stopTimeoutMs);
-    await new Promise<void>((resolve) => {
-      this.#next = resolve;
-      void this.ended.then(() => resolve());
-      child.kill('SIGTERM');
-    });
-    clearTimeout(late);
+  /** Forwards a signal. A stop signal also cancels a restart. */
+  passOn(signal: NodeJS.Signals): void {
+    const instance = this.#instance;
+    if (!instance) return;
+    if (!instance.isReplaced) instance.tree.forward(signal);
+    if (!isStopSignal(signal) || this.#stopSignal) return;
+    this.#stopSignal = signal;
+    this.log.info(`${signal}: waits until ${this.#name} has ended.`);
+    // By default, the service manager decides how long a graceful shutdown may take.
+    if (this.stopTimeoutMs !== undefined || instance.isReplaced) void this.#stop(instance);
+    void this.#finish(instance);
+  }
+
+  /** Restarts the service with the current values. Rejects, before it stops anything, if they cannot be passed. */
+  async run(): Promise<string> {
+    const instance = this.#instance;
+    if (this.#isEnding) return `${this.#name} has ended.`;
+    if (!instance || !this.isOutdated()) return `${this.#name} has the current values, so it needs no restart.`;
+    const checked = this.variables();
+    const problem = this.#problemWith(checked);
+    if (problem !== undefined) throw new Error(`${this.#name} keeps running with its current values. ${problem}`);
+    instance.isReplaced = true;
+    const survivors = await this.#stop(instance);
+    if (survivors.length > 0) throw new Error(`${this.#name} is not restarted while its old processes are running.`);
+    await instance.tree.release();
+    if (this.#isEnding) return `${this.#name} has ended.`;
+    const latest = this.variables();
+    this.start((this.#problemWith(latest) === undefined ? latest : checked).variables);
+    return `Started ${this.#name} anew.`;
+  }
+
+  #problemWith({ variables, withNul }: ServiceVariables): string | undefined {
+    if (withNul.length > 0) return `A variable cannot contain a NUL character: correct ${withNul.join(', ')}.`;
+    if (!fitsInEnvironment(this.command, { ...process.env, ...variables })) return `${tooManyVariables} ${advice}.`;
+    return undefined;
+  }
+
+  /** Waits for the command to exit, stops what it has left behind, and resolves `ended`. */
+  async #finish(instance: Instance): Promise<void> {
+    if (this.#isEnding) return;
+    this.#isEnding = true;
+    const code = await instance.exitCode;
+    this.log.info(`${this.#name} has ended with exit code ${code}.`, { exitCode: code });
+    // A command that succeeds by itself and leaves a daemon has done what it is meant to do.
+    const sparesDaemons = code === 0 && !this.#stopSignal;
+    const survivors = await this.#stop(instance, sparesDaemons);
+    const daemons = sparesDaemons ? instance.tree.pids().filter((pid) => !survivors.includes(pid)) : [];
+    if (daemons.length > 0)
+      this.log.warn(
+        `${this.#name} left a daemon running (${daemons.join(', ')}), which the agent cannot supervise. Run the service in the foreground.`,
+      );
+    await instance.tree.release();
+    // Exiting on a requested SIGTERM is a clean stop, but service managers count exit code 143 as a failure.
+    const isRequested = this.#stopSignal === 'SIGTERM' && code === shellCode(null, 'SIGTERM');
+    if (isRequested) this.#end(instance.wasKilled ? shellCode(null, 'SIGKILL') : 0);
+    else this.#end(code);
+  }
+
+  #stop(instance: Instance, sparesDaemons = false): Promise<readonly number[]> {
+    const timeoutMs = this.stopTimeoutMs ?? defaultStopTimeoutMs;
+    const onTimeout = (): void => {
+      instance.wasKilled = true;
+      this.log.warn(`${this.#name} did not exit within ${timeoutMs / 1_000} s. Sending SIGKILL to its processes.`);
+    };
+    return (instance.stopping ??= instance.tree.stop({ timeoutMs, sparesDaemons, onTimeout }).then((survivors) => {
+      instance.stopping = undefined;
+      if (survivors.length > 0) this.log.warn(`Cannot kill these processes of ${this.#name}: ${survivors.join(', ')}.`);
+      return survivors;
+    }));
   }
 }

@@ -14,7 +14,7 @@ describe('the service of an agent', () => {
     let port = '80';
     const program = `trap "" TERM; echo "$PORT" >> "${out}"; while :; do sleep 0.05; done`;
     const log = new AgentLog('text', (line) => void logged.push(line.replace(/^\S+ /, '').trimEnd()));
-    const service = new Service(['sh', '-c', program], () => ({ PORT: port }), 100, log);
+    const service = new Service(['sh', '-c', program], () => ({ variables: { PORT: port }, withNul: [] }), 100, log);
     const lines = (): string => {
       try {
         return readFileSync(out, 'utf8');
@@ -24,33 +24,37 @@ describe('the service of an agent', () => {
     };
     service.start();
     await eventually('it has started', () => lines() === '80\n');
+    expect(await service.run()).toContain('needs no restart');
     port = '81';
-    expect(await service.run(0)).toContain('has started with the new values');
-    expect(await service.run(performance.now())).toBe('Started sh anew.');
+    expect(await service.run()).toBe('Started sh anew.');
     await eventually('it has started anew', () => lines() === '80\n81\n');
-    expect(logged).toContain('warning: sh did not end within 0.1 s, and is killed.');
-    // The agent waits for it, however long that takes; whoever ends the agent decides about a kill.
+    expect(logged).toContain('warning: sh did not exit within 0.1 s. Sending SIGKILL to its processes.');
     service.passOn('SIGTERM');
-    expect(await service.run(performance.now())).toBe('sh has ended.');
+    expect(await service.run()).toBe('sh has ended.');
     expect(await service.ended).toBe(137);
     expect(lines()).toBe('80\n81\n');
   });
 
-  it('is started again after its variables were too long for a restart', async () => {
+  it('is restarted once its variables are no longer too long', async () => {
     let text = 'short';
     const log = new AgentLog('text', () => undefined);
-    const service = new Service(['sleep', '300'], () => ({ TEXT: text }), 60_000, log);
+    const service = new Service(['sleep', '300'], () => ({ variables: { TEXT: text }, withNul: [] }), 60_000, log);
     service.start();
     text = 'x'.repeat(200_000);
-    await expect(service.run(performance.now())).rejects.toThrow('All variables together are more than');
-    text = 'short';
-    expect(await service.run(performance.now())).toBe('Started sleep anew.');
+    await expect(service.run()).rejects.toThrow('All variables together are more than');
+    text = 'shorter';
+    expect(await service.run()).toBe('Started sleep anew.');
     service.passOn('SIGTERM');
-    expect(await service.ended).toBe(143);
+    expect(await service.ended).toBe(0);
   });
 
   it('that cannot be started ends the agent as a shell would', async () => {
-    const service = new Service(['no-such-program'], () => ({}), 100, new AgentLog('text', () => undefined));
+    const service = new Service(
+      ['no-such-program'],
+      () => ({ variables: {}, withNul: [] }),
+      100,
+      new AgentLog('text', () => undefined),
+    );
     service.start();
     expect(await service.ended).toBe(127);
   });

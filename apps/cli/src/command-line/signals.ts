@@ -1,8 +1,15 @@
 import { constants } from 'node:os';
 
-export type Signal = 'SIGHUP' | 'SIGINT' | 'SIGQUIT' | 'SIGTERM';
+const signals = ['SIGHUP', 'SIGINT', 'SIGQUIT', 'SIGTERM'] as const;
+/** These have a meaning only for a program that `cg` has started. */
+const programSignals = ['SIGUSR1', 'SIGUSR2', 'SIGALRM', 'SIGWINCH'] as const;
+export const forwardedSignals = [...signals, ...programSignals] as const;
 
-const signals: readonly Signal[] = ['SIGHUP', 'SIGINT', 'SIGQUIT', 'SIGTERM'];
+export type Signal = (typeof forwardedSignals)[number];
+
+/** SIGHUP is not one of them, because many services reload on it. */
+export const isStopSignal = (signal: NodeJS.Signals): boolean => ['SIGINT', 'SIGQUIT', 'SIGTERM'].includes(signal);
+
 let handler: ((signal: Signal) => void) | undefined;
 let isChanging = false;
 
@@ -18,8 +25,7 @@ export function endBySignals(): void {
         const overProgress = process.stderr.isTTY ? '\r\x1b[K' : '';
         process.stderr.write(`${overProgress}Ended before the server answered: the change may have been made.\n`);
       }
-      process.off(signal, listener);
-      process.kill(process.pid, signal);
+      dieBySignal(signal);
     };
     process.on(signal, listener);
   }
@@ -27,13 +33,24 @@ export function endBySignals(): void {
   if (process.platform !== 'win32') process.on('SIGXFSZ', () => undefined);
 }
 
+/** Exits as a process without a handler for the signal would. */
+export function dieBySignal(signal: NodeJS.Signals): void {
+  // The kernel does not apply default signal actions to PID 1.
+  if (process.pid === 1) process.exit(shellCode(null, signal));
+  process.removeAllListeners(signal);
+  process.kill(process.pid, signal);
+}
+
 /** Passes signals to `handle` while `work` runs, instead of ending the command. */
 export async function handlingSignals<T>(handle: (signal: Signal) => void, work: () => Promise<T>): Promise<T> {
   handler = handle;
+  const listener = (signal: NodeJS.Signals): void => handle(signal as Signal);
+  for (const signal of programSignals) process.on(signal, listener);
   try {
     return await work();
   } finally {
     handler = undefined;
+    for (const signal of programSignals) process.off(signal, listener);
   }
 }
 

@@ -1,5 +1,6 @@
-import { chmodSync, realpathSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { chmodSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { linkTarget } from './link-target';
 import { reasonOf } from './system-error';
 
 /**
@@ -7,7 +8,7 @@ import { reasonOf } from './system-error';
  * Throws an error with the code of the file system when the disk refuses.
  */
 export function replaceFile(path: string, text: string | Buffer, mode?: number): void {
-  const target = targetOf(path);
+  const target = linkTarget(path);
   const held = statSync(target, { throwIfNoEntry: false })?.mode;
   const own = join(dirname(target), `.${basename(target).slice(0, 200)}.${process.pid}.new`);
   try {
@@ -24,12 +25,4 @@ export function replaceFile(path: string, text: string | Buffer, mode?: number):
 /** Node's message names the temporary file, which the user does not know, or none. */
 function unwritten(path: string, error: NodeJS.ErrnoException): Error {
   return Object.assign(new Error(`${path} cannot be written: ${reasonOf(error)}.`), { code: error.code });
-}
-
-function targetOf(path: string): string {
-  try {
-    return realpathSync(path);
-  } catch {
-    return path;
-  }
 }

@@ -1,10 +1,12 @@
 import type { ChildProcess } from 'node:child_process';
-import { spawn } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
-import type { Signal } from '../command-line/signals';
 import { shellCode } from '../command-line/signals';
 import { stop } from '../command-line/stopped';
 import { printMessage } from '../command-line/terminal-text';
+import { ProcessTree } from './process-tree';
+
+export const tooManyVariables = 'All variables together are more than this machine passes to a program.';
 
 /** Starts a program with the input and output of this one. `advice` is for too many variables. */
 export function startProgram(
@@ -12,13 +14,28 @@ export function startProgram(
   given: readonly string[],
   variables: NodeJS.ProcessEnv,
   advice: string,
-): ChildProcess {
+): ProcessTree {
   try {
-    return spawn(name, given, { env: variables, stdio: 'inherit' });
+    return new ProcessTree(name, given, { env: variables, stdio: 'inherit', sharesTerminal: hasTerminal() });
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'E2BIG') throw error;
-    return stop('failed', `All variables together are more than this machine passes to a program. ${advice}`);
+    return stop('failed', `${tooManyVariables} ${advice}`);
   }
+}
+
+/** Every system allows this many bytes of arguments and variables. */
+const safeBytes = 30_000;
+/** Covers the program's full path and the marker of its process tree. */
+const reserveBytes = 4_200;
+
+/** The limit depends on the system and on the stack size, so this starts an idle shell with arguments of the same size. */
+export function fitsInEnvironment(command: readonly string[], variables: NodeJS.ProcessEnv): boolean {
+  const texts = [...command, ...Object.entries(variables).map(([name, value]) => `${name}=${value}`)];
+  const sizes = [reserveBytes, ...texts.map((text) => Buffer.byteLength(text))];
+  if (sizes.reduce((sum, size) => sum + size) < safeBytes) return true;
+  const padding = sizes.map((size) => 'x'.repeat(size));
+  const { error } = spawnSync('/bin/sh', ['-c', ':', ...padding], { env: {}, stdio: 'ignore' });
+  return (error as NodeJS.ErrnoException | undefined)?.code !== 'E2BIG';
 }
 
 /** Resolves with the exit code that a shell would report. */
@@ -35,16 +52,9 @@ export async function endOfProgram(child: ChildProcess, name: string): Promise<n
   }
 }
 
-/**
- * Passes a signal on to the program. On a shared terminal Ctrl-C reaches it directly, and a second signal could cut short
- * its shutdown.
- */
-export function signalForwarder(): (child: ChildProcess, signal: Signal) => void {
-  const isShared = hasTerminal();
-  return (child, signal) => void ((signal === 'SIGTERM' || !isShared) && child.kill(signal));
-}
-
 function hasTerminal(): boolean {
+  // Windows has no process groups, and would open a new console for a detached program.
+  if (process.platform === 'win32') return true;
   try {
     closeSync(openSync('/dev/tty', 'r'));
     return true;

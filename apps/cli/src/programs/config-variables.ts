@@ -1,6 +1,7 @@
 import { isJsonObject, setMember } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { environmentOf } from '../files/env-file';
+import { isUnsafeVariable } from './unsafe-variables';
 
 /** Configs as environment variables, and the places of what cannot be one: `checkout#/limits`. */
 export interface ConfigVariables {
@@ -8,6 +9,9 @@ export interface ConfigVariables {
   readonly nested: readonly string[];
   readonly misnamed: readonly string[];
   readonly long: readonly string[];
+  readonly withNul: readonly string[];
+  /** Fields that control how programs start. They are in `variables` unless `safeEnv` is set. */
+  readonly unsafe: readonly string[];
   /** Variables that two configs have with other values. That of the first one is in `variables`. */
   readonly clashes: readonly { readonly name: string; readonly first: string; readonly other: string }[];
 }
@@ -21,12 +25,15 @@ const isTooLong = (name: string, text: string): boolean =>
 /** A member PORT of a config is the variable PORT. A config with a single value has its key for a name. */
 export function configVariables(
   configs: Iterable<{ readonly key: string; readonly content: JsonValue }>,
+  safeEnv: boolean,
 ): ConfigVariables {
   const variables: Record<string, string> = {};
   const origins = new Map<string, string>();
   const nested: string[] = [];
   const misnamed: string[] = [];
   const long: string[] = [];
+  const withNul: string[] = [];
+  const unsafe: string[] = [];
   const clashes: { name: string; first: string; other: string }[] = [];
   for (const { key, content } of configs) {
     const given = environmentOf(isJsonObject(content) ? content : { [key]: content });
@@ -34,12 +41,17 @@ export function configVariables(
     misnamed.push(...given.misnamed.map((name) => `${key}#/${name}`));
     for (const [name, text] of Object.entries(given.texts)) {
       const first = origins.get(name);
+      if (isUnsafeVariable(name)) {
+        unsafe.push(`${key}#/${name}`);
+        if (safeEnv) continue;
+      }
       if (isTooLong(name, text)) long.push(`${key}#/${name}`);
+      else if (text.includes('\0')) withNul.push(`${key}#/${name}`);
       else if (first === undefined) {
         setMember(variables, name, text);
         origins.set(name, key);
       } else if (variables[name] !== text) clashes.push({ name, first, other: key });
     }
   }
-  return { variables, nested, misnamed, long, clashes };
+  return { variables, nested, misnamed, long, withNul, unsafe, clashes };
 }

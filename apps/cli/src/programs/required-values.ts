@@ -24,7 +24,7 @@ export function requireValues(secrets: readonly UsedSecret[], { name }: Project,
     'failed',
     hangingIndent([
       `${missing.map(describePlaceOf).join(', ')} ${are}. Only services get ${own}: they read with the API key of ${name}.`,
-      'To run a program with the values, as a service does: cg agent --restart',
+      'To run a program with the values, as a service does: cg agent --safe-env --restart',
       ...(variable === undefined || isMounted
         ? ['Name only configs without secrets.']
         : [`To use a value of your own here, set the variable ${variable} before cg run.`]),

@@ -1,4 +1,3 @@
-import type { ChildProcess } from 'node:child_process';
 import { closeSync, openSync, rmSync, writeFileSync } from 'node:fs';
 import { extname } from 'node:path';
 import type { Command } from 'commander';
@@ -6,7 +5,7 @@ import { setMember } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import type { Output } from '../command-line/output';
 import { aCommand, running } from '../command-line/command';
-import { handlingSignals } from '../command-line/signals';
+import { dieBySignal, handlingSignals, isStopSignal, shellCode } from '../command-line/signals';
 import { stop } from '../command-line/stopped';
 import { requireKey } from '../configs/config-place';
 import type { StoredConfig } from '../configs/stored-config';
@@ -15,40 +14,56 @@ import { fileFormats, isExtension } from '../files/extensions';
 import { reasonOf } from '../files/system-error';
 import type { UsedSecret } from '../secrets/secrets';
 import { describePlaceOf, usedSecrets } from '../secrets/secrets';
-import { endOfProgram, signalForwarder, startProgram } from './child-program';
+import { endOfProgram, startProgram } from './child-program';
 import { configVariables } from './config-variables';
+import { initWarning } from './init-process';
+import type { ProcessTree } from './process-tree';
 import { requireValues } from './required-values';
+import { describeUnsafeVariables, withoutUnsafeVariables } from './unsafe-variables';
 
 interface Options {
   readonly mount?: string;
+  readonly safeEnv?: true;
 }
 
+/** How long the remaining processes may take to exit after a signal has ended the command. */
+const stopTimeoutMs = 30_000;
 const advice = 'Name only the configs that it needs: cg run KEY -- ...';
 
 export const runCommand = (): Command =>
   aCommand('run', 'run a program with configs in its environment; ends with its exit code')
-    .usage('[KEY...] [--mount FILE] -- COMMAND [ARGUMENT...]')
+    .usage('[KEY...] [--safe-env] [--mount FILE] -- COMMAND [ARGUMENT...]')
     .argument('[words...]', 'keys, by default all configs; behind -- the command')
+    .option('--safe-env', 'leave out variables that control how programs start, such as PATH and NODE_OPTIONS')
     .option('--mount <file>', 'also write the configs to a file (.json or .yaml) that is there while it runs')
     .addHelpText('after', '\nMember PORT of a config is variable PORT. Nested values are in the file of --mount.')
+    .addHelpText('after', '\nExample:\n  cg run checkout --safe-env -- npm start')
     .action(
-      running(async ({ api, out, chosenProject }, words: readonly string[], { mount }: Options) => {
+      running(async ({ api, out, chosenProject }, words: readonly string[], options: Options) => {
+        const { mount, safeEnv } = options;
         const given = process.argv.slice(2);
         const behind = given.includes('--') ? given.slice(given.indexOf('--') + 1) : [];
         const [name, ...rest] = behind;
-        if (name === undefined) stop('failed', 'Say what to run, behind --: cg run checkout -- node server.js');
+        if (name === undefined)
+          stop('failed', 'Say what to run, behind --: cg run checkout --safe-env -- node server.js');
         const keys = words.slice(0, words.length - behind.length).map(requireKey);
         const project = await chosenProject();
         const configs = await readConfigs(api, project, keys);
         const secrets = await usedSecrets(api, project, configs);
         requireValues(secrets, project, mount !== undefined);
-        const variables = { ...process.env, ...variablesOf(configs, secrets, out, mount !== undefined) };
-        if (mount !== undefined) writeMount(mount, configs, keys.length === 1);
+        const variables = { ...process.env, ...variablesOf(configs, secrets, out, options) };
+        if (mount !== undefined) writeMount(mount, configs, keys.length === 1, safeEnv === true);
+        const warning = initWarning();
+        if (warning !== undefined) out.tell(warning);
+        let end: ProgramEnd;
         try {
-          process.exitCode = await endOf(startProgram(name, rest, variables, advice), name);
+          end = await supervise(startProgram(name, rest, variables, advice), name, out);
         } finally {
           if (mount !== undefined) rmSync(mount, { force: true });
         }
+        process.exitCode = end.code;
+        // A shell reports the same code for this. Unlike the code, systemd counts it as a clean stop, and a script stops too.
+        if (end.signal === 'SIGTERM' || end.signal === 'SIGINT') dieBySignal(end.signal);
       }),
     );
 
@@ -56,9 +71,10 @@ function variablesOf(
   configs: readonly StoredConfig[],
   secrets: readonly UsedSecret[],
   out: Output,
-  isMounted: boolean,
+  { mount, safeEnv }: Options,
 ): Readonly<Record<string, string>> {
-  const { variables, nested, misnamed, long, clashes } = configVariables(configs);
+  const isMounted = mount !== undefined;
+  const { variables, nested, misnamed, long, withNul, unsafe, clashes } = configVariables(configs, safeEnv === true);
   const [clash] = clashes;
   if (clash)
     stop(
@@ -68,6 +84,13 @@ function variablesOf(
   if (long.length > 0 && !isMounted)
     stop('failed', `Too long for the environment of a program: ${long.join(', ')}. --mount FILE gives them as a file.`);
   if (long.length > 0) out.tell(`Only in the file, because they are too long for variables: ${long.join(', ')}.`);
+  if (withNul.length > 0 && !isMounted)
+    stop(
+      'failed',
+      `A variable cannot contain a NUL character: ${withNul.join(', ')}. Correct the value, or use --mount FILE.`,
+    );
+  if (withNul.length > 0) out.tell(`Only in the file, because they contain a NUL character: ${withNul.join(', ')}.`);
+  if (unsafe.length > 0) out.tell(describeUnsafeVariables(unsafe, safeEnv === true));
   if (isMounted) return variables;
   const reportLeftOut = (why: string, places: readonly string[]): void => {
     if (places.length > 0)
@@ -84,7 +107,7 @@ function variablesOf(
 }
 
 /** Writes the configs to a file that only this user can read. Never replaces an existing file. */
-function writeMount(file: string, configs: readonly StoredConfig[], isOne: boolean): void {
+function writeMount(file: string, configs: readonly StoredConfig[], isOne: boolean, safeEnv: boolean): void {
   const extension = extname(file).slice(1);
   if (!isExtension(extension)) stop('failed', `${file} has to end in .json, .yaml or .env.`);
   const all: Record<string, JsonValue> = {};
@@ -92,7 +115,7 @@ function writeMount(file: string, configs: readonly StoredConfig[], isOne: boole
   const value = isOne ? (configs[0]?.content ?? null) : all;
   let made: number | undefined;
   try {
-    const text = fileFormats[extension].write(value);
+    const text = fileFormats[extension].write(safeEnv && extension === 'env' ? withoutUnsafeVariables(value) : value);
     made = openSync(file, 'wx', 0o600);
     writeFileSync(made, text);
   } catch (error) {
@@ -107,11 +130,34 @@ function writeMount(file: string, configs: readonly StoredConfig[], isOne: boole
   }
 }
 
-/** Resolves with the exit code that a shell would report. */
-function endOf(child: ChildProcess, name: string): Promise<number> {
-  const forward = signalForwarder();
+interface ProgramEnd {
+  /** The exit code that a shell would report. */
+  readonly code: number;
+  /** The forwarded signal that the command died of, if any. */
+  readonly signal: NodeJS.Signals | undefined;
+}
+
+/**
+ * Forwards signals until the command has exited. If a signal has ended it, its other processes are stopped too. If it exits by
+ * itself they are left running, as a shell would leave them: `cg run -- pg_ctl start` is meant to do that.
+ */
+function supervise(tree: ProcessTree, name: string, out: Output): Promise<ProgramEnd> {
+  const received = new Set<NodeJS.Signals>();
   return handlingSignals(
-    (signal) => forward(child, signal),
-    () => endOfProgram(child, name),
+    (signal) => {
+      received.add(signal);
+      tree.forward(signal);
+    },
+    async () => {
+      const code = await endOfProgram(tree.child, name);
+      const signal = [...received].find((one) => shellCode(null, one) === code);
+      if (signal !== undefined || [...received].some(isStopSignal)) {
+        // Ctrl-C must not close a browser or a build daemon that the command has launched.
+        const survivors = await tree.stop({ timeoutMs: stopTimeoutMs, sparesDaemons: !received.has('SIGTERM') });
+        if (survivors.length > 0) out.tell(`Cannot kill these processes of ${name}: ${survivors.join(', ')}.`);
+      }
+      await tree.release();
+      return { code, signal };
+    },
   );
 }

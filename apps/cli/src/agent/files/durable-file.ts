@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
-import { open, readdir, realpath, rename, rm, stat } from 'node:fs/promises';
+import { open, readdir, rename, rm, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
+import { linkTarget } from '../../files/link-target';
 import { makeFolder } from '../../files/make-folder';
 import { reasonOf } from '../../files/system-error';
 
@@ -14,9 +15,9 @@ export const randomName = (): string => randomBytes(6).toString('hex');
  * power loss. Rejects with a reason for people.
  */
 export async function replaceDurably(path: string, text: string, mode: number): Promise<void> {
-  makeFolder(dirname(path));
   // A link stays, and the file behind it is replaced.
-  const target = await realpath(path).catch(() => path);
+  const target = linkTarget(path);
+  makeFolder(dirname(target));
   const own = join(dirname(target), `${temporaryStart(target)}${randomName()}.new`);
   try {
     await writeDurably(own, text, mode, await ownerFor(target));
@@ -68,7 +69,7 @@ export async function syncFolder(path: string): Promise<void> {
 
 /** Removes what killed processes were writing, but nothing recent: another process may be writing it. */
 export async function removeLeftovers(path: string): Promise<void> {
-  const target = await realpath(path).catch(() => path);
+  const target = linkTarget(path);
   const names = await readdir(dirname(target)).catch(() => []);
   const start = temporaryStart(target);
   for (const name of names.filter(

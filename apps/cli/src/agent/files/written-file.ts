@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs';
-import { chmod, readFile, stat } from 'node:fs/promises';
+import { readFile, stat } from 'node:fs/promises';
 import type { AgentLog } from '../agent-log';
 import type { AgentValues } from '../agent-values';
 import type { FileSettings } from '../settings/agent-settings';
 import { removeLeftovers, replaceDurably } from './durable-file';
 import type { Output, Written } from './output';
-import { mayBeNewer, textFor, unlessMissing, versionOf } from './output';
+import { correctMode, logModeChange, mayBeNewer, textFor, unlessMissing, versionOf } from './output';
 import { Reminder } from './reminder';
 
 /** A file with one config. When the config is deleted, the file stays: the service still needs values. */
@@ -55,13 +55,15 @@ export class WrittenFile implements Output {
       return 'kept';
     this.#isOwn = true;
     if (held === text) {
-      if (((await stat(path)).mode & 0o777) !== this.mode) await chmod(path, this.mode).catch(() => undefined);
+      await correctMode(this.log, path, this.mode);
       return 'same';
     }
     if (!this.#isTidy) await removeLeftovers(path);
     this.#isTidy = true;
     if (this.isReloaded) await this.reminder.set();
+    const before = await unlessMissing(path, stat(path));
     await replaceDurably(path, text, this.mode);
+    if (before) logModeChange(this.log, path, before.mode, this.mode);
     this.log.info(`Wrote ${path}: ${version}.`, { path, key, version: values.get(key)?.version });
     return 'changed';
   }

@@ -10,21 +10,25 @@ import {
   readlink,
   rename,
   rm,
+  stat,
   symlink,
 } from 'node:fs/promises';
 import { join } from 'node:path';
+import { setTimeout as wait } from 'node:timers/promises';
 import type { AgentLog } from '../agent-log';
 import type { AgentValues } from '../agent-values';
 import { makeFolder } from '../../files/make-folder';
 import type { FileSettings, FolderSettings } from '../settings/agent-settings';
 import { ownerFor, randomName, syncFolder, writeFailure, writeDurably } from './durable-file';
 import type { Output, Written } from './output';
-import { mayBeNewer, textFor, unlessMissing, versionOf } from './output';
+import { logModeChange, mayBeNewer, textFor, unlessMissing, versionOf } from './output';
 import { Reminder } from './reminder';
 
 const link = '..data';
 /** Longer than it takes to write all files. */
 const leftOverMs = 60_000;
+/** How long the previous generation stays, for a reader that has resolved `..data` just before the switch. */
+const lingerMs = 1_000;
 const atOnce = 16;
 /** The most changes that a line of the log names. */
 const mostShown = 10;
@@ -34,7 +38,8 @@ type Texts = ReadonlyMap<string, string>;
 
 /**
  * A folder whose files change all at once, as Kubernetes does it: each is a link to `..data/NAME`, and `..data` is a link to
- * a folder with one generation of the texts. The generation before stays until the next change, for those who read it.
+ * a folder with one generation of the texts. The previous generation is removed shortly after a switch: an inotify
+ * watch follows the links to a file in it, and gets its only event from that removal.
  */
 export class WrittenFolder implements Output {
   readonly reminder: Reminder;
@@ -46,6 +51,7 @@ export class WrittenFolder implements Output {
   readonly #missing = new Set<string>();
   /** The files that the last write has left. */
   #left: readonly string[] = [];
+  #removal: Promise<void> = Promise.resolve();
 
   constructor(
     private readonly folder: FolderSettings,
@@ -67,6 +73,10 @@ export class WrittenFolder implements Output {
     return this.#left.some((name) => !existsSync(join(this.#path, name)));
   }
 
+  cleanedUp(): Promise<void> {
+    return this.#removal;
+  }
+
   async write(values: AgentValues): Promise<Written> {
     this.#left = [];
     const files =
@@ -86,19 +96,31 @@ export class WrittenFolder implements Output {
       const { mtimeMs } = await lstat(join(this.#path, link));
       if (mayBeNewer(mtimeMs, values)) return 'kept';
     }
-    if (!isSame) {
-      if (this.isReloaded) await this.reminder.set();
+    const otherMode = await this.#otherMode(held);
+    if (!isSame || otherMode !== undefined) {
+      if (this.isReloaded && !isSame) await this.reminder.set();
       const next = await this.#switchTo(texts, new Set(changed), current);
+      if (current !== undefined) this.#removal = wait(lingerMs).then(() => this.#remove(current));
+      if (otherMode !== undefined) logModeChange(this.log, `the files in ${this.#path}`, otherMode, this.mode);
       const shown = changed
         .slice(0, mostShown)
         .map((name) => (texts.has(name) ? versions.get(name) : `${name} is gone`));
       if (changed.length > mostShown) shown.push(`${changed.length - mostShown} more`);
-      this.log.info(`Wrote ${this.#path}: ${shown.join(', ')}.`, { path: this.#path });
+      if (!isSame) this.log.info(`Wrote ${this.#path}: ${shown.join(', ')}.`, { path: this.#path });
       await this.#link(links, texts);
       await this.#removeOld(next, current);
     } else await this.#link(links, texts);
     this.#left = [...texts.keys()];
     return isSame ? (isWhole ? 'same' : 'missing') : 'changed';
+  }
+
+  /** The mode of the files that an earlier run has left, if it differs from the configured one. */
+  async #otherMode(held: Texts | undefined): Promise<number | undefined> {
+    const [name] = held?.keys() ?? [];
+    if (name === undefined || this.#made.size > 0) return undefined;
+    const path = join(this.#path, link, name);
+    const found = await unlessMissing(path, stat(path));
+    return found && (found.mode & 0o777) !== this.mode ? found.mode : undefined;
   }
 
   /** The present generation and its texts. */
@@ -203,9 +225,13 @@ export class WrittenFolder implements Output {
       const old = join(this.#path, name);
       const found = await lstat(old).catch(() => undefined);
       if (!this.#made.has(name) && (found?.mtimeMs ?? Infinity) > Date.now() - leftOverMs) continue;
-      await rm(old, { recursive: true, force: true }).catch(() => undefined);
-      this.#made.delete(name);
+      await this.#remove(name);
     }
+  }
+
+  async #remove(generation: string): Promise<void> {
+    await rm(join(this.#path, generation), { recursive: true, force: true }).catch(() => undefined);
+    this.#made.delete(generation);
   }
 }
 

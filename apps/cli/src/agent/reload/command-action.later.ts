@@ -1,6 +1,7 @@
-import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
+import type { Socket } from 'node:net';
 import { shellCode } from '../../command-line/signals';
+import { ProcessTree } from '../../programs/process-tree';
 import type { Action } from './reloads';
 
 /** The end of the output that gets into the log. */
@@ -9,40 +10,56 @@ const mostCharacters = 2_000;
 const graceMs = 5_000;
 /** The output of an ended command arrives within this time. */
 const lastOutputMs = 500;
-/** How long a command may go on when the agent ends. */
-const farewellMs = 10_000;
 
-/** Runs a command in the shell. */
+interface CommandOptions {
+  /** False for a change that the service has read at its start. */
+  readonly isNeeded?: (changedAt: number) => boolean;
+  /** How long the command may continue once the agent is stopping. */
+  readonly farewellMs?: number;
+}
+
+/** Runs a command in the shell. If it is cut short, all that it has started is stopped; otherwise that is left running. */
 export class CommandAction implements Action {
   constructor(
     private readonly command: string,
     private readonly timeoutMs: number,
-    /** Not for a change that the service has found at its start. */
-    private readonly isNeeded: (changedAt: number) => boolean = () => true,
+    private readonly options: CommandOptions = {},
   ) {}
 
   async run(changedAt: number, signal: AbortSignal): Promise<string> {
-    if (!this.isNeeded(changedAt)) return `The service has started since the change, so it needs no ${this.command}.`;
-    // In a group of its own, so that all that it has started ends with it.
-    const child = spawn('/bin/sh', ['-c', this.command], { detached: true, stdio: ['ignore', 'pipe', 'pipe'] });
+    const { isNeeded = () => true, farewellMs = 10_000 } = this.options;
+    if (!isNeeded(changedAt)) return `The service has started since the change, so it needs no ${this.command}.`;
+    const tree = new ProcessTree('/bin/sh', ['-c', this.command], {
+      env: process.env,
+      stdio: ['ignore', 'pipe', 'pipe'],
+      sharesTerminal: false,
+    });
+    const streams = [tree.child.stdout, tree.child.stderr] as readonly (Socket | null)[];
     let output = '';
-    for (const stream of [child.stdout, child.stderr])
-      stream.setEncoding('utf8').on('data', (text: string) => (output = (output + text).slice(-mostCharacters)));
-    const late = new Limit(child);
-    late.set(this.timeoutMs);
-    const hurry = (): void => late.set(farewellMs);
+    for (const stream of streams)
+      stream?.setEncoding('utf8').on('data', (text: string) => (output = (output + text).slice(-mostCharacters)));
+    let cutShort: { readonly why: string; readonly stopped: Promise<unknown> } | undefined;
+    const stopAfter = (ms: number, why: string): NodeJS.Timeout =>
+      setTimeout(() => {
+        const isRunning = tree.child.exitCode === null && tree.child.signalCode === null;
+        if (isRunning) cutShort ??= { why, stopped: tree.stop({ timeoutMs: graceMs }) };
+      }, ms);
+    const timers = [stopAfter(this.timeoutMs, 'it took too long')];
+    const hurry = (): void => void timers.push(stopAfter(farewellMs, 'the agent is stopping'));
     signal.addEventListener('abort', hurry);
     try {
-      const code = await endOf(child);
+      const code = await endOf(tree.child);
+      await cutShort?.stopped;
       const said = output.trim() === '' ? '' : ` It said: ${output.trim()}`;
-      if (late.isOver) throw new Error(`${this.command}: ended, because it took too long.${said}`);
+      if (cutShort) throw new Error(`${this.command}: ended, because ${cutShort.why}.${said}`);
       if (code !== 0) throw new Error(`${this.command}: failed with exit code ${code}.${said}`);
       return `${this.command}: exit code 0.${said}`;
     } finally {
-      late.clear();
+      for (const timer of timers) clearTimeout(timer);
       signal.removeEventListener('abort', hurry);
       // What the command has left running may go on writing.
-      for (const stream of [child.stdout, child.stderr]) (stream as unknown as { unref(): void }).unref();
+      for (const stream of streams) stream?.unref();
+      await tree.release();
     }
   }
 }
@@ -57,35 +74,4 @@ function endOf(child: ChildProcess): Promise<number> {
       setTimeout(done, lastOutputMs).unref();
     });
   });
-}
-
-/** Ends the group of a command that takes too long. */
-class Limit {
-  isOver = false;
-  #timer: NodeJS.Timeout | undefined;
-
-  constructor(private readonly child: ChildProcess) {}
-
-  set(ms: number): void {
-    clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => {
-      this.isOver = true;
-      this.#kill('SIGTERM');
-      this.#timer = setTimeout(() => this.#kill('SIGKILL'), graceMs);
-    }, ms);
-  }
-
-  clear(): void {
-    clearTimeout(this.#timer);
-    // The shell has ended, but maybe not what it had started.
-    if (this.isOver) this.#kill('SIGKILL');
-  }
-
-  #kill(signal: NodeJS.Signals): void {
-    try {
-      if (this.child.pid !== undefined) process.kill(-this.child.pid, signal);
-    } catch {
-      // It has just ended.
-    }
-  }
 }

@@ -1,5 +1,4 @@
 import { readdir, readFile } from 'node:fs/promises';
-import { constants } from 'node:os';
 import { basename, join } from 'node:path';
 
 export interface FoundProcess {
@@ -39,14 +38,6 @@ const isCalled = ({ names: [shown, program, script] }: Entry, name: string): boo
   name === shown ||
   name === program ||
   (name === script && (shown === name.slice(0, longestName) || interpreters.test(program)));
-
-/** Whether the process waits for the signal: one that is still starting would die of it. */
-export async function takesSignal(pid: number, signal: NodeJS.Signals, folder = '/proc'): Promise<boolean> {
-  const status = await readFile(join(folder, String(pid), 'status'), 'utf8').catch(() => '');
-  // Some block a signal, and ask for it when they have time.
-  const masks = [...status.matchAll(/^Sig(?:Cgt|Blk):\s*([0-9a-f]+)$/gm)].map(([, mask]) => BigInt(`0x${mask}`));
-  return masks.some((mask) => ((mask >> BigInt(constants.signals[signal] - 1)) & 1n) === 1n);
-}
 
 /** Containers may show an uptime of their own, and the clock of the process leaves out the sleep of a laptop. */
 async function sinceBootMs(folder: string): Promise<number> {

@@ -76,7 +76,8 @@ export class Reloads {
     this.#spread = upTo;
     const reasons: string[] = [];
     for (const action of this.actions)
-      if ((this.#doneBy.get(action) ?? 0) < upTo)
+      if (signal.aborted) return Infinity;
+      else if ((this.#doneBy.get(action) ?? 0) < upTo)
         try {
           this.parts.log.info(await action.run(changedAt, signal));
           this.#doneBy.set(action, upTo);

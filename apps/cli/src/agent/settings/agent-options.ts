@@ -78,10 +78,15 @@ export const agentOptions = {
     variable: 'CG_AGENT_RESTART',
     help: 'give COMMAND the configs as variables, and start it anew after a change',
   },
+  safeEnv: {
+    flag: '--safe-env',
+    variable: 'CG_AGENT_SAFE_ENV',
+    help: 'leave variables that control how programs start, such as PATH, out of the environment and .env files',
+  },
   stopTimeout: {
     flag: '--stop-timeout <duration>',
     variable: 'CG_AGENT_STOP_TIMEOUT',
-    help: 'how long COMMAND may take to end before a restart; then it is killed. By default 30s',
+    help: 'the time between SIGTERM and SIGKILL for COMMAND; by default 30s, and unlimited when the agent itself is stopped',
   },
   listen: {
     flag: '--listen <address>',
@@ -93,7 +98,11 @@ export const agentOptions = {
     variable: 'CG_AGENT_ALLOW_REMOTE',
     help: 'listen at any address. Whoever reaches it reads all values, without a key',
   },
-  once: { flag: '--once', variable: 'CG_AGENT_ONCE', help: 'write the files and end' },
+  once: {
+    flag: '--once',
+    variable: 'CG_AGENT_ONCE',
+    help: 'write the files, run --signal and --reload if they have changed, and exit',
+  },
   wait: {
     flag: '--wait <duration>',
     variable: 'CG_AGENT_WAIT',

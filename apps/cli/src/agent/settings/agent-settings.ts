@@ -14,6 +14,8 @@ export interface FileSettings {
   readonly key: string;
   readonly path: string;
   readonly format: OutputFormat;
+  /** Set for a .env file that leaves out unsafe variables. */
+  readonly safeEnv?: true;
 }
 
 /** A folder whose files change together. The paths are names in it. */
@@ -53,7 +55,9 @@ export interface AgentSettings {
   readonly service: readonly string[] | undefined;
   /** Whether the service gets the configs as variables, and starts anew when they change. */
   readonly restart: boolean;
-  /** How long the service may take to end before it is started anew. */
-  readonly stopTimeoutMs: number;
+  /** Whether variables that control how programs start are left out of the environment and of .env files. */
+  readonly safeEnv: boolean;
+  /** How long the service may take to exit before it is killed; undefined if the option is not set. */
+  readonly stopTimeoutMs: number | undefined;
   readonly log: LogFormat;
 }

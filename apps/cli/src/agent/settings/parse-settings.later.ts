@@ -24,7 +24,8 @@ export async function parseSettings(
   service: readonly string[] | undefined,
 ): Promise<AgentSettings> {
   const given = await givenOptions(flags, variables);
-  const files = filesIn(given.write);
+  const safeEnv = isSet(given.safeEnv);
+  const files = filesIn(given.write).map((file) => (safeEnv && file.format === 'env' ? { ...file, safeEnv } : file));
   const folder = pathIn(given.writeDir);
   const isInFolder = ({ path }: FileSettings): boolean => folder !== undefined && !/[\\/]/.test(path);
   const named = files.filter(isInFolder);
@@ -46,7 +47,8 @@ export async function parseSettings(
     waitMs: durationIn(given.wait) ?? 30_000,
     service,
     restart: isSet(given.restart),
-    stopTimeoutMs: durationIn(given.stopTimeout) ?? 30_000,
+    safeEnv,
+    stopTimeoutMs: durationIn(given.stopTimeout),
     log: oneOf(given.log, ['text', 'json']) ?? 'text',
   };
   refuseUseless(settings);

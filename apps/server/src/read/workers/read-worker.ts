@@ -3,6 +3,7 @@
  * copy of the state, and forwards all other requests to the node. It ends when its channel to the node closes.
  */
 import './worker-signals';
+import '../../common/no-debugger';
 import { createServer } from 'node:http';
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import { createServer as createHttpsServer } from 'node:https';

@@ -1,0 +1,59 @@
+import { dieBySignal, handlingSignals, isStopSignal } from '../command-line/signals';
+import { exitCodes } from '../command-line/stopped';
+import { AgentLog } from './agent-log';
+import { FileUpkeep } from './file-upkeep';
+import { FollowedProjects } from './followed-projects';
+import { seconds } from './pauses';
+import { CommandAction } from './reload/command-action.later';
+import { NoSuchProcess, SignalAction } from './reload/signal-action';
+import type { AgentSettings } from './settings/agent-settings';
+
+/** `--once`, for an init container, a cron job or systemd's ExecStartPre. Resolves with the exit code. */
+export async function writeOnce(settings: AgentSettings): Promise<number> {
+  const log = new AgentLog(settings.log);
+  const projects = new FollowedProjects(settings, log, () => undefined);
+  const isReloaded = settings.signals.length + settings.commands.length > 0;
+  const files = new FileUpkeep(settings, isReloaded, log);
+  if (!(await projects.connect(AbortSignal.timeout(settings.waitMs)))) {
+    const late = `No node has told the configs within ${seconds(settings.waitMs)}`;
+    log.warn(files.areThere ? `${late}: the files stay as they are.` : `${late}, and there are no files from before.`);
+    return files.areThere ? 0 : exitCodes.failed;
+  }
+  const { problems, isMissing } = await files.write(projects);
+  for (const problem of problems) log.warn(problem);
+  await projects.close();
+  // The reminder is set by a change of this run, or by an earlier run whose reload has failed.
+  const outcome = isReloaded && files.isReloadLeft ? await reload(settings, log) : undefined;
+  if (outcome === 'done') files.forgetReload();
+  await files.cleanedUp();
+  return problems.length > 0 || isMissing || outcome === 'failed' ? exitCodes.failed : 0;
+}
+
+/** Runs each action once. A signal whose process is not running stays `pending`: the service may not have started yet. */
+async function reload(
+  { signals, commands, reloadTimeoutMs }: AgentSettings,
+  log: AgentLog,
+): Promise<'done' | 'pending' | 'failed'> {
+  const changedAt = performance.now();
+  const actions = [
+    ...signals.map((signal) => new SignalAction(signal)),
+    ...commands.map((command) => new CommandAction(command, reloadTimeoutMs, { farewellMs: 0 })),
+  ];
+  const errors: unknown[] = [];
+  const stopped = new AbortController();
+  await handlingSignals(
+    (signal) => void ((isStopSignal(signal) || signal === 'SIGHUP') && stopped.abort(signal)),
+    async () => {
+      for (const action of actions)
+        try {
+          if (!stopped.signal.aborted) log.info(await action.run(changedAt, stopped.signal));
+        } catch (error) {
+          log.warn((error as Error).message);
+          errors.push(error);
+        }
+    },
+  );
+  if (stopped.signal.aborted) dieBySignal(stopped.signal.reason as NodeJS.Signals);
+  if (errors.length === 0) return 'done';
+  return errors.every((error) => error instanceof NoSuchProcess) ? 'pending' : 'failed';
+}

@@ -1,0 +1,11 @@
+import { close, url } from 'node:inspector';
+
+/**
+ * By default SIGUSR1 opens Node's debugger, through which any local user could read the process's secrets. A listener
+ * replaces that default. A debugger that a signal opened while Node was booting is closed, unless `--inspect` asked for it.
+ */
+export function disableDebuggerSignal(): void {
+  process.on('SIGUSR1', () => undefined);
+  const isRequested = [...process.execArgv, process.env['NODE_OPTIONS']].join(' ').includes('--inspect');
+  if (!isRequested && url() !== undefined) close();
+}

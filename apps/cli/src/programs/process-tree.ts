@@ -1,0 +1,200 @@
+import type { ChildProcess, StdioOptions } from 'node:child_process';
+import { spawn } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
+import { once } from 'node:events';
+import { setTimeout as wait } from 'node:timers/promises';
+import { isStopSignal } from '../command-line/signals';
+import type { ProcessEntry } from './process-table';
+import { handlesSignal, hasVariable, ignoresSignal, listProcesses } from './process-table';
+
+const pollMs = 50;
+/** A process that outlives SIGKILL for this long belongs to another user, or is stuck in the kernel. */
+const killTimeoutMs = 10_000;
+
+export interface TreeOptions {
+  readonly env: NodeJS.ProcessEnv;
+  readonly stdio: StdioOptions;
+  /**
+   * Keeps the command in the process group of `cg`. Node can create a group only together with a new session, in which the
+   * command would lose /dev/tty and job control.
+   */
+  readonly sharesTerminal: boolean;
+}
+
+export interface StopOptions {
+  /** Between SIGTERM and SIGKILL. */
+  readonly timeoutMs: number;
+  /** Leaves processes running that have started a session of their own. */
+  readonly sparesDaemons?: boolean;
+  readonly onTimeout?: () => void;
+}
+
+/**
+ * A command and every process that it starts. A process belongs to the tree if it is in the command's session, descends from
+ * a member, or has inherited the tree's marker variable. The marker finds daemons, which have left both session and parent.
+ */
+export class ProcessTree {
+  readonly child: ChildProcess;
+  readonly #marker = `CG_TREE_${randomBytes(8).toString('hex')}`;
+  readonly #sharesTerminal: boolean;
+  readonly #watchdog: ChildProcess | undefined;
+  /** Members that were seen before, with their start times. They stay members when their parent exits. */
+  #known = new Map<number, number>();
+  /** Members that have received a stop signal. A second one could cut their graceful shutdown short. */
+  readonly #stopping = new Set<number>();
+
+  constructor(name: string, args: readonly string[], { env, stdio, sharesTerminal }: TreeOptions) {
+    this.#sharesTerminal = sharesTerminal;
+    this.child = spawn(name, args, { env: { ...env, [this.#marker]: '1' }, stdio, detached: !sharesTerminal });
+    if (!sharesTerminal && this.child.pid !== undefined) this.#watchdog = startWatchdog(this.child.pid);
+  }
+
+  /** Passes on a signal that `cg` has received. */
+  forward(signal: NodeJS.Signals): void {
+    const table = listProcesses();
+    const members = this.#members(table);
+    if (this.#isFromTerminal(signal, table)) {
+      if (!isStopSignal(signal)) return;
+      const group = table?.find(isSelf)?.group;
+      this.#markStopping(
+        members.filter((member) => group === undefined || member.group === group),
+        signal,
+      );
+    } else if (isStopSignal(signal)) this.#signalAll(members, signal);
+    else {
+      const handlers = topmostHandlers(members, signal);
+      if (handlers.length === 0) this.child.kill(signal);
+      for (const { pid } of handlers) send(pid, signal);
+    }
+  }
+
+  /** Sends SIGTERM, then SIGKILL, and waits until all processes have exited. Resolves with the PIDs that survive SIGKILL. */
+  async stop({ timeoutMs, sparesDaemons = false, onTimeout }: StopOptions): Promise<readonly number[]> {
+    const killAt = performance.now() + timeoutMs;
+    for (let giveUpAt = Infinity, isFirst = true; ; isFirst = false) {
+      const table = listProcesses();
+      const members = this.#members(table).filter((member) => !(sparesDaemons && this.#isDaemon(member, table)));
+      if (members.length === 0 || performance.now() > giveUpAt) return members.map(({ pid }) => Math.abs(pid));
+      if (isFirst || performance.now() < killAt) this.#terminate(members);
+      else {
+        if (giveUpAt === Infinity) {
+          giveUpAt = performance.now() + killTimeoutMs;
+          onTimeout?.();
+        }
+        this.#signalAll(members, 'SIGKILL');
+      }
+      await wait(pollMs);
+    }
+  }
+
+  /** The PIDs of all live members. */
+  pids(): readonly number[] {
+    return this.#members(listProcesses()).map(({ pid }) => Math.abs(pid));
+  }
+
+  /** Ends the supervision. Members that still run are left alone, also when `cg` exits. */
+  async release(): Promise<void> {
+    const watchdog = this.#watchdog;
+    if (watchdog?.pid !== undefined && watchdog.kill('SIGKILL')) await once(watchdog, 'exit');
+  }
+
+  #terminate(members: readonly ProcessEntry[]): void {
+    if (this.#stopping.size === 0) return this.#signalAll(members, 'SIGTERM');
+    // Processes that a stopping member starts are a part of its shutdown.
+    const stopping = withDescendants(members, ({ pid }) => this.#stopping.has(pid));
+    const others = members.filter((member) => !stopping.includes(member));
+    this.#markStopping(others, 'SIGTERM');
+    for (const { pid } of others) send(pid, 'SIGTERM');
+  }
+
+  #signalAll(members: readonly ProcessEntry[], signal: NodeJS.Signals): void {
+    this.#markStopping(members, signal);
+    // Signalling the group also reaches a process that was forked after the scan.
+    const group = this.#sharesTerminal ? undefined : this.child.pid;
+    for (const pid of new Set(members.map((member) => (member.group === group ? -group : member.pid))))
+      send(pid, signal);
+  }
+
+  #markStopping(members: readonly ProcessEntry[], signal: NodeJS.Signals): void {
+    // The background jobs of a shell script ignore SIGINT and SIGQUIT, so they still need SIGTERM.
+    for (const { pid } of members) if (signal === 'SIGTERM' || !ignoresSignal(pid, signal)) this.#stopping.add(pid);
+  }
+
+  #members(table: readonly ProcessEntry[] | undefined): readonly ProcessEntry[] {
+    const { pid: root, exitCode, signalCode } = this.child;
+    if (root === undefined) return [];
+    const isRunning = exitCode === null && signalCode === null;
+    if (!table) {
+      // Without a process table, one entry stands for the whole group, or for the command on a terminal.
+      const pid = this.#sharesTerminal ? root : -root;
+      const exists = this.#sharesTerminal ? isRunning : send(pid, 0);
+      return exists ? [{ pid, name: '', parent: 0, group: 0, session: root, foregroundGroup: 0, startedAt: 0 }] : [];
+    }
+    const ownStart = table.find(isSelf)?.startedAt ?? 0;
+    const members = withDescendants(
+      table,
+      ({ pid, session, startedAt }) =>
+        (isRunning && pid === root) ||
+        (!this.#sharesTerminal && session === root) ||
+        this.#known.get(pid) === startedAt ||
+        (startedAt >= ownStart && hasVariable(pid, this.#marker)),
+    );
+    this.#known = new Map(members.map(({ pid, startedAt }) => [pid, startedAt]));
+    return members;
+  }
+
+  #isDaemon({ session }: ProcessEntry, table: readonly ProcessEntry[] | undefined): boolean {
+    return session !== this.child.pid && !(this.#sharesTerminal && session === table?.find(isSelf)?.session);
+  }
+
+  /** A terminal sends these signals to its whole foreground group, so the command has received them already. */
+  #isFromTerminal(signal: NodeJS.Signals, table: readonly ProcessEntry[] | undefined): boolean {
+    const self = table?.find(isSelf);
+    const isForeground = self === undefined || self.group === self.foregroundGroup;
+    return this.#sharesTerminal && isForeground && ['SIGINT', 'SIGQUIT', 'SIGWINCH'].includes(signal);
+  }
+}
+
+const isSelf = ({ pid }: ProcessEntry): boolean => pid === process.pid;
+
+function withDescendants(
+  table: readonly ProcessEntry[],
+  isRoot: (entry: ProcessEntry) => boolean,
+): readonly ProcessEntry[] {
+  const found = new Set(table.filter(isRoot));
+  // The loop also visits the entries that it adds.
+  for (const { pid } of found) for (const entry of table) if (entry.parent === pid) found.add(entry);
+  return [...found];
+}
+
+/**
+ * A signal such as SIGHUP is meant for the server. It would kill the start script above it, and often the workers below it.
+ * npm only appears to handle SIGUSR1: like any Node program, it would open its debugger.
+ */
+function topmostHandlers(members: readonly ProcessEntry[], signal: NodeJS.Signals): readonly ProcessEntry[] {
+  const handlers = members.filter(({ pid, name }) => !/^npm\b/.test(name) && handlesSignal(pid, signal));
+  const below = withDescendants(members, ({ parent }) => handlers.some(({ pid }) => pid === parent));
+  return handlers.filter((handler) => !below.includes(handler));
+}
+
+/** Returns false if there is no such process, or if it belongs to another user. */
+function send(pid: number, signal: NodeJS.Signals | 0): boolean {
+  try {
+    return process.kill(pid, signal);
+  } catch {
+    return false;
+  }
+}
+
+/**
+ * SIGKILL cannot be forwarded, and one for the group of `cg` does not reach the command's group. This shell blocks on a pipe
+ * that closes when `cg` dies, and then kills that group. An image without a shell has no watchdog.
+ */
+function startWatchdog(group: number): ChildProcess {
+  const script = 'read -r line; kill -s KILL -- "-$1"';
+  return spawn('/bin/sh', ['-c', script, 'cg-watchdog', String(group)], {
+    env: {},
+    stdio: ['pipe', 'ignore', 'ignore'],
+    detached: true,
+  }).on('error', () => undefined);
+}

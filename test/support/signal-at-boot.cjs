@@ -1,0 +1,17 @@
+// Sends SIGUSR1 before the program's first statement and again at its exit, and then reports the state of Node's debugger.
+const { writeSync } = require('node:fs');
+const inspector = require('node:inspector');
+
+function signalAndWait(tries) {
+  // A free port, so that tests can run side by side.
+  process.debugPort = 0;
+  process.kill(process.pid, 'SIGUSR1');
+  for (let n = 0; n < tries && inspector.url() === undefined; n += 1)
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);
+}
+
+signalAndWait(20_000);
+process.on('exit', () => {
+  signalAndWait(10);
+  writeSync(2, `The debugger is ${inspector.url() ? 'open' : 'closed'}.\n`);
+});
