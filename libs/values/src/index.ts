@@ -24,6 +24,7 @@ export { secretNamed, secretPlaces } from './json/secret-references';
 export type { SecretPlace } from './json/secret-references';
 export { describeNotUtf8 } from './text/not-utf8';
 export { longestPart, shorten } from './text/shorten';
+export { describeOuterWhitespace } from './text/outer-whitespace';
 export { specialSpaceInName, specialSpaceInValue } from './text/special-spaces';
 export { alignItems } from './diff/item-alignment';
 export { diffJson } from './diff/json-diff';

@@ -65,15 +65,15 @@ describe('cg secret', () => {
     });
   });
 
-  it('keeps a file as it is, and leaves out the last line break of a pipe', async () => {
+  it('keeps a multi-line value as it is, from a file and from a pipe', async () => {
     const key = '-----BEGIN KEY-----\nabc\n';
     shell.write('key.pem', key);
     await aLogin('{"password":"none"}');
     expect(await cg('secret', 'set', 'db', '--file', 'key.pem')).toContain("cg set 'KEY#/PLACE' --secret db");
     await cg('set', 'app#/password', '--secret', 'db');
     expect(await got('app')).toEqual({ password: key });
-    expect(await piped(key, 'db')).toMatchObject({ code: 0, err: like(/^The line break at the end .* is left out/) });
-    expect(await got('app')).toEqual({ password: key.trimEnd() });
+    expect(await piped(`${key}def\n`, 'db')).toMatchObject({ code: 0 });
+    expect(await got('app')).toEqual({ password: `${key}def\n` });
     shell.write('one-line', 'word\n');
     expect(await cg('secret', 'set', 'db', '-f', 'one-line')).toContain('ends with a line break');
     shell.write('bytes', Buffer.from([0xff, 0x00]));
@@ -83,6 +83,19 @@ describe('cg secret', () => {
     ] as const;
     for (const [file, err] of wrong) expect(await shell.cg('secret', 'set', 'db', '-f', file)).toMatchObject({ err });
     expect(await piped('', 'db')).toMatchObject({ code: 2, err: 'The pipe is empty. Nothing was changed.\n' });
+  });
+
+  it('removes a byte-order mark, and warns about surrounding whitespace', async () => {
+    await piped('first', 'db');
+    await aLogin();
+    shell.write('notepad.txt', '\ufeffword');
+    await cg('secret', 'set', 'db', '-f', 'notepad.txt');
+    expect(await got('app')).toMatchObject({ password: 'word' });
+    shell.write('powershell.txt', Buffer.from('\ufeffwörd', 'utf16le'));
+    await cg('secret', 'set', 'db', '-f', 'powershell.txt');
+    expect(await got('app')).toMatchObject({ password: 'wörd' });
+    expect(await piped('\ufeffword \n', 'db')).toMatchObject({ code: 0, err: like(/^The value ends with a space/) });
+    expect(await got('app')).toMatchObject({ password: 'word ' });
   });
 
   it('replaces no value that somebody else has put', async () => {

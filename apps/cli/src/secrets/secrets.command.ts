@@ -69,6 +69,15 @@ const noArgument =
   'The value is no argument: shells keep what is typed, and others on this machine see with what programs are started. ' +
   'Leave it out, and type it when you are asked; or give it with a pipe or --file.';
 
+const setHelp = `
+Configs that refer to the secret get a new version immediately, without approval.
+A piped single line loses its final line break; a multi-line value is kept as it is.
+
+Examples:
+  cg secret set db-password
+  openssl rand -hex 32 | cg secret set session-key
+  cg secret set deploy-key --file id_ed25519`;
+
 const setCommand = (): Command =>
   aCommand('set', 'give a secret its value: you are asked for it, or it comes from a pipe or a file')
     .argument('<name>')
@@ -79,7 +88,7 @@ const setCommand = (): Command =>
         .argParser(wholeNumber)
         .conflicts('create'),
     )
-    .addHelpText('after', '\nThe configs that refer to it get their next version at once, without an approval.')
+    .addHelpText('after', setHelp)
     // Refused with a reason, and without repeating the value as commander would.
     .allowExcessArguments()
     .hook('preAction', (_, { args }) => void (args.length > 1 && stop('failed', noArgument)))

@@ -31,11 +31,24 @@ describe('the dialog for a value', () => {
     const field = screen.getByLabelText<HTMLTextAreaElement>('Value');
     for (const [pasted, kept] of [
       ['word\n', 'word'],
+      ['\ufeffword', 'word'],
       ['BEGIN\nabc\n', 'BEGIN\nabc\n'],
     ] as const) {
       fireEvent.change(field, { target: { value: pasted } });
       expect(field.value).toBe(kept);
     }
+  });
+
+  it('points out a trailing space, and keeps it', async () => {
+    const { user } = draw(<PutSecret projectId="shop" name="db" onClose={jest.fn()} />);
+    const field = screen.getByLabelText<HTMLTextAreaElement>('Value');
+    await user.type(field, 'two ');
+    expect([field.value, screen.getByRole('status').textContent]).toEqual([
+      'two ',
+      expect.stringContaining('The value ends with a space'),
+    ]);
+    await user.type(field, 'words');
+    expect(screen.getByRole('status').textContent).toBe('');
   });
 });
 

@@ -1,4 +1,5 @@
-import { Checkbox, Stack, Textarea } from '@mantine/core';
+import { describeOuterWhitespace } from '@config-guardian/values';
+import { Checkbox, Stack, Text, Textarea } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import type { KeyboardEvent } from 'react';
 import './secrets.css';
@@ -35,9 +36,14 @@ export function SecretValue({ value, onChange }: SecretValueProps) {
         spellCheck={false}
         value={value}
         // What is copied from a terminal often has a line break at its end, and a password has none.
-        onChange={({ currentTarget }) => onChange(currentTarget.value.replace(/^([^\n]+)\n$/, '$1'))}
+        onChange={({ currentTarget }) =>
+          onChange(currentTarget.value.replace(/^\ufeff/, '').replace(/^([^\n]+)\n$/, '$1'))
+        }
         onKeyDown={onKeyDown}
       />
+      <Text size="sm" fw={500} component="output">
+        {describeOuterWhitespace(value)}
+      </Text>
       <Checkbox label="Show it" checked={isShown} onChange={shown.toggle} />
     </Stack>
   );

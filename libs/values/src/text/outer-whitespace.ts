@@ -1,0 +1,26 @@
+/** Includes the zero-width characters that come with text copied from web pages. */
+const whitespace = /[\s\u200b\u2060]/;
+const names: Readonly<Record<string, string>> = {
+  ' ': 'a space',
+  '\t': 'a tab',
+  '\n': 'a line break',
+  '\r': 'a line break',
+};
+
+function nameOf(character: string | undefined): string | undefined {
+  if (character === undefined || !whitespace.test(character)) return undefined;
+  const code = character.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0');
+  return names[character] ?? `the invisible character U+${code}`;
+}
+
+/**
+ * A warning about whitespace around a secret, which nobody can see once it is stored. The final line break of a multi-line
+ * value is normal: keys and certificates need it.
+ */
+export function describeOuterWhitespace(value: string): string | undefined {
+  const withoutEnd = value.replace(/\r?\n$/, '');
+  const checked = withoutEnd.includes('\n') ? withoutEnd : value;
+  const [first, last] = [nameOf(checked.at(0)), nameOf(checked.at(-1))];
+  const parts = [...(first ? [`begins with ${first}`] : []), ...(last ? [`ends with ${last}`] : [])];
+  return parts.length === 0 ? undefined : `The value ${parts.join(' and ')}, which services receive too.`;
+}
