@@ -191,6 +191,12 @@ paths:
           required: false
           schema:
             type: string
+        - name: X-Config-Partial
+          in: header
+          description: With `true`, a read of several configs lists those that the node cannot decrypt under `unavailable`, instead of failing with 503 `secrets-key-missing`.
+          required: false
+          schema:
+            type: string
       responses:
         "200":
           description: OK
@@ -389,6 +395,12 @@ paths:
         - name: If-None-Match
           in: header
           description: "The ETag of an earlier answer, in whichever coding it came: 304 when it still holds."
+          required: false
+          schema:
+            type: string
+        - name: X-Config-Partial
+          in: header
+          description: With `true`, a read of several configs lists those that the node cannot decrypt under `unavailable`, instead of failing with 503 `secrets-key-missing`.
           required: false
           schema:
             type: string
@@ -24551,6 +24563,11 @@ components:
           example: 42
           description: "Log index of the newest change in the project: the items are what the log made of it up to here."
           format: int64
+        unavailable:
+          description: "Only with `X-Config-Partial: true`: the keys of configs that exist but are not in `items`, because the node cannot decrypt their secrets."
+          type: array
+          items:
+            type: string
         items:
           description: Every config of the project, by key.
           type: array

@@ -91,6 +91,8 @@ export class CacheFile {
     const [apiKey, project] = [await this.apiKey.hash(), await this.apiKey.project()];
     // Defaults, or values of another project, whose key was replaced by this one.
     if (values.project !== project) return;
+    // The next start would take an incomplete state for a complete one.
+    if (values.unavailable.length > 0) return;
     const items = [...values.configs].map(
       ([key, { version, text }]) => `{"key":${JSON.stringify(key)},"version":${version},"content":${text}}`,
     );

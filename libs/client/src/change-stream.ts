@@ -40,9 +40,11 @@ export class ChangeStream {
     // The key may have been replaced by that of another project, where the index says nothing about these values. 0 requests
     // everything.
     const isSameProject = values.project === (await this.apiKey.project());
+    // After a partial read, the values belong to no single index.
+    const canResume = isSameProject && values.unavailable.length === 0;
     const response = await this.requests.open(node, apiKey, {
       path: this.#path,
-      headers: { 'Last-Event-ID': isSameProject ? String(values.index) : '0', ...this.caller.headers },
+      headers: { 'Last-Event-ID': canResume ? String(values.index) : '0', ...this.caller.headers },
       patienceMs: silenceMs,
       signal,
     });

@@ -8,7 +8,7 @@ import type { Clock } from './clock';
 import { systemClock } from './clock';
 import { ConfigError } from './config-error';
 import { Confirmations } from './confirmations';
-import { Connection } from './connection';
+import { Connection, describeUnavailable } from './connection';
 import { FirstRead } from './first-read';
 import { LiveConfigs } from './live-configs';
 import type { Upkeep } from './live-configs';
@@ -79,7 +79,8 @@ class Session implements Upkeep {
       if (values.source !== 'defaults') this.#cache?.save(values);
     };
     this.#reports = reports;
-    this.#first = new FirstRead(reads, nodes, apiKey, backOff, clock);
+    // Without named keys, the service could take a config that is left out of `keys()` for deleted.
+    this.#first = new FirstRead(reads, nodes, apiKey, backOff, clock, keys !== null);
     this.#connection = new Connection({
       ...{ stream, reads, values, nodes, apiKey, backOff, clock, random, warn, onPoll, onNewKey },
     });
@@ -138,6 +139,12 @@ class Session implements Upkeep {
     const { source } = this.values;
     const reasons = [...this.#first.problems.values()].join('; ').trim() || `nobody answered within ${waitMs} ms`;
     const said = /[.?]$/.test(reasons) ? reasons : `${reasons}.`;
+    const { partial } = this.#first;
+    // With a cache, the connection catches up right after the start, when listeners can see the changes.
+    if (partial && source !== 'cache') {
+      this.values.replacePartly(partial);
+      return warn(describeUnavailable(partial.unavailable, said));
+    }
     const lacking = keys?.filter((key) => !defaults.has(key)) ?? [];
     if (source === 'cache') return warn(`Started with the values of the cache file, which may be old: ${said}`);
     if (defaults.size > 0 && lacking.length === 0) return warn(`Started with the defaults: ${said}`);

@@ -3,7 +3,7 @@ import type { BackOff } from './back-off';
 import type { ChangeStream } from './change-stream';
 import type { Clock } from './clock';
 import type { LiveValues, ProjectValues } from './live-values';
-import { Refused, silenceMs } from './node-requests';
+import { isKeyMissing, Refused, silenceMs } from './node-requests';
 import type { Nodes } from './nodes';
 import { pause } from './pause';
 import type { ProjectReads } from './project-reads';
@@ -15,6 +15,8 @@ const pollEveryMs = 10 * second;
 const streamAgainAfterMs = 300 * second;
 /** The pause after a refused API key, which somebody has to replace. */
 const refusedKeyPauseMs = 30 * second;
+/** The polling interval while no node can decrypt one of the configs. */
+const partialPollMs = 5 * second;
 /** A stream that ends sooner counts as a failure of its node. */
 const steadyMs = 10 * second;
 
@@ -45,6 +47,8 @@ export class Connection {
   #wasAway = true;
   /** The nodes that refused the API key the last time. A node that was set up anew knows no keys, while the others do. */
   readonly #refusing = new Set<URL>();
+  /** The last node of this round that could not decrypt a secret. */
+  #withoutKey: { readonly node: URL; readonly reason: string } | undefined;
   /** The last warning, until the problem is over. */
   #warned: string | undefined;
 
@@ -75,6 +79,7 @@ export class Connection {
       this.#streamedAt = clock.now();
       this.#wasAway = true;
       this.#warned = undefined;
+      this.#withoutKey = undefined;
       this.#refusing.clear();
       if (apiKey.accept()) onNewKey();
     });
@@ -94,6 +99,7 @@ export class Connection {
     if (signal.aborted) return 0;
     backOff.reset();
     nodes.beginRound();
+    this.#withoutKey = undefined;
     takeRead(values, news, before);
     onPoll();
     if (apiKey.accept()) onNewKey();
@@ -119,14 +125,35 @@ export class Connection {
       this.#warn(`The API key is refused, so the values change no more: ${message}`);
       return refusedKeyPauseMs * (1 + this.parts.random());
     }
-    this.#wasAway ||= !(error instanceof Refused);
+    if (isKeyMissing(error)) this.#withoutKey = { node: nodes.current, reason: message };
+    this.#wasAway ||= !(error instanceof Refused) || isKeyMissing(error);
     nodes.moveOn();
-    if (values.ageMs > fallBackAfterMs)
+    if (values.ageMs > fallBackAfterMs && !this.#withoutKey)
       this.#warn(`No node can be followed, so the values are getting old: ${message}`);
     if (error instanceof Refused && error.status === 429) return Math.max(error.retryAfterMs, backOff.next());
     if (!nodes.wereAllAsked) return 0;
     nodes.beginRound();
-    return backOff.next();
+    const withoutKey = this.#withoutKey;
+    this.#withoutKey = undefined;
+    return withoutKey ? this.#pollPartially(withoutKey.node, withoutKey.reason, signal) : backOff.next();
+  }
+
+  /** No node serves all configs, so this keeps the others current. Resolves with the pause before the next attempt. */
+  async #pollPartially(node: URL, reason: string, signal: AbortSignal): Promise<number> {
+    const { reads, values, random, warn } = this.parts;
+    const { index, unavailable: before } = values;
+    try {
+      const read = await reads.partial(node, { consistency: 'linearizable', patienceMs: silenceMs, signal });
+      if (signal.aborted) return 0;
+      if (read.unavailable.length > 0) values.replacePartly(read);
+      else takeRead(values, read, index);
+    } catch (error) {
+      // Nodes before 0.4.0 serve all configs or none.
+      if (isKeyMissing(error) && before.length === 0) values.unavailable = values.keys;
+    }
+    const { unavailable } = values;
+    if (unavailable.length > 0 && unavailable.join() !== before.join()) warn(describeUnavailable(unavailable, reason));
+    return partialPollMs * (0.8 + 0.2 * random());
   }
 
   /** Warns once, until the connection works again. */
@@ -135,6 +162,11 @@ export class Connection {
     this.#warned = message;
     this.parts.warn(message);
   }
+}
+
+export function describeUnavailable(keys: readonly string[], reason: string): string {
+  const names = keys.slice(0, 10).join(', ') + (keys.length > 10 ? ` and ${keys.length - 10} more` : '');
+  return `The nodes cannot serve ${names}. These configs are not updated until SECRETS_KEYS is corrected: ${reason}`;
 }
 
 /**

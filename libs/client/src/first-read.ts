@@ -1,8 +1,8 @@
 import type { ApiKey } from './api-key';
 import type { BackOff } from './back-off';
 import type { Clock } from './clock';
-import type { ProjectValues } from './live-values';
-import { Refused } from './node-requests';
+import type { PartialValues, ProjectValues } from './live-values';
+import { isKeyMissing, Refused } from './node-requests';
 import type { Nodes } from './nodes';
 import { pause } from './pause';
 import type { ProjectReads } from './project-reads';
@@ -22,6 +22,8 @@ interface Round {
 export class FirstRead {
   /** The last error of each node. */
   readonly problems: Map<string, string> = new Map();
+  /** What a node could serve although it cannot decrypt every config. It is used if no node serves all in time. */
+  partial: PartialValues | undefined;
 
   constructor(
     private readonly reads: ProjectReads,
@@ -29,6 +31,7 @@ export class FirstRead {
     private readonly apiKey: ApiKey,
     private readonly backOff: BackOff,
     private readonly clock: Clock,
+    private readonly acceptsPartial: boolean,
   ) {}
 
   /** Undefined if the signal cancels it, and if all nodes refuse the API key. */
@@ -63,7 +66,11 @@ export class FirstRead {
         this.#note(node, error);
         // A node of another cluster does not know the key, so the others are asked too.
         if (error instanceof Refused && error.status === 401) refusals += 1;
-        else {
+        else if (isKeyMissing(error) && this.acceptsPartial) {
+          const read = await this.reads.partial(node, { ...asked, consistency: 'linearizable' }).catch(() => undefined);
+          if (read?.unavailable.length === 0) return { newest: { ...read, isConfirmed: true }, refusals };
+          this.partial = read ?? this.partial;
+        } else {
           const own = await this.reads.all(node, { ...asked, consistency: 'local' }).catch(() => undefined);
           if (own && own.index >= (newest?.index ?? 0)) newest = { ...own, isConfirmed: false };
         }

@@ -19,6 +19,8 @@ export interface Status {
   readonly index: number;
   /** How old the values may be, in milliseconds. Infinity for defaults. */
   readonly ageMs: number;
+  /** Only present while the nodes cannot decrypt these configs. They keep their last values; the others stay current. */
+  readonly unavailable?: readonly string[];
 }
 
 export interface GetOptions {
@@ -52,8 +54,8 @@ export class LiveConfigs<Configs extends object = AnyConfigs> {
 
   /** The source of the values, and their greatest age. */
   get status(): Status {
-    const { source, index, ageMs } = this.#values;
-    return { source, index, ageMs };
+    const { source, index, ageMs, unavailable } = this.#values;
+    return { source, index, ageMs, ...(unavailable.length > 0 && { unavailable }) };
   }
 
   /**
@@ -131,6 +133,11 @@ export class LiveConfigs<Configs extends object = AnyConfigs> {
   }
 
   #missing(key: string): HeldValue {
+    if (this.#values.unavailable.includes(key))
+      throw new ConfigError(
+        'unavailable',
+        `No node can decrypt the secrets of ${key}. Correct SECRETS_KEYS on the nodes.`,
+      );
     const others = [...this.#values.configs.keys()].slice(0, 5).join(', ');
     const there = others === '' ? 'This client knows no configs' : `This client knows ${others}`;
     throw new ConfigError('no-config', `There is no config ${JSON.stringify(key)} and no default for it. ${there}.`);

@@ -18,6 +18,11 @@ export interface ProjectValues {
   readonly project: string;
 }
 
+/** The values that a node can serve although it cannot decrypt some configs. */
+export interface PartialValues extends ProjectValues {
+  readonly unavailable: readonly string[];
+}
+
 /** How long the changes since the last run are kept for new listeners. */
 const missedMs = 60_000;
 
@@ -37,6 +42,8 @@ export class LiveValues {
   history = 0;
   /** The project whose values these are; undefined for defaults. */
   project: string | undefined;
+  /** The keys of configs that exist, but that no node can serve. They keep their last values. */
+  unavailable: readonly string[] = [];
   #onChange: () => void = () => undefined;
 
   constructor(
@@ -100,6 +107,26 @@ export class LiveValues {
     this.#announceChanges(this.#replace(all));
   }
 
+  /**
+   * Updates the configs that could be served, and keeps the others. The index does not advance, because the values are not
+   * complete up to the new one. The age grows as long as an outdated value may be among them.
+   */
+  replacePartly({ configs, unavailable, ageMs, project }: PartialValues): void {
+    const isSameProject = this.project === project;
+    const kept = (isSameProject ? unavailable : []).flatMap((key) => {
+      const held = this.configs.get(key);
+      return held ? [{ key, version: held.version ?? 0, text: held.text }] : [];
+    });
+    const changes = this.#replace({
+      index: isSameProject ? this.index : 0,
+      configs: [...configs, ...kept],
+      ageMs: kept.length > 0 ? this.ageMs : ageMs,
+      project,
+    });
+    this.unavailable = unavailable;
+    if (changes.changes.length > 0) this.#announceChanges(changes);
+  }
+
   /** Applies one log entry. */
   change(index: number, configs: readonly ReceivedConfig[]): void {
     const changes = this.#store.apply(index, configs);
@@ -125,6 +152,7 @@ export class LiveValues {
     const changes = this.#store.replace(index, configs);
     if (changes.changes.length > 0) this.changedAt = index;
     this.project = project;
+    this.unavailable = [];
     this.#source = 'live';
     this.#currentAt = this.clock.now() - ageMs;
     return changes;

@@ -22,6 +22,10 @@ export class Refused extends Error {
   }
 }
 
+/** Whether a node has refused a request because it cannot decrypt a secret. */
+export const isKeyMissing = (error: unknown): error is Refused =>
+  error instanceof Refused && error.code === 'secrets-key-missing';
+
 export interface NodeRequest {
   readonly method?: 'GET' | 'POST';
   /** With the query. */

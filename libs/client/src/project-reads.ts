@@ -1,9 +1,9 @@
 import type { ApiKey } from './api-key';
 import type { Clock } from './clock';
-import type { ProjectValues } from './live-values';
+import type { PartialValues, ProjectValues } from './live-values';
 import type { Answer, NodeRequests } from './node-requests';
 import { Unreachable } from './node-requests';
-import { parseConfig, parseProject } from './received-config';
+import { parseConfig, parseProject, parseUnavailable } from './received-config';
 import type { ReceivedConfig } from './received-config';
 
 export interface ReadRequest {
@@ -12,6 +12,7 @@ export interface ReadRequest {
   readonly patienceMs: number;
   readonly signal: AbortSignal;
   readonly holds?: boolean;
+  readonly headers?: Readonly<Record<string, string>>;
 }
 
 /** Reads of the public API. */
@@ -42,6 +43,16 @@ export class ProjectReads {
     if (answer.status === 304) return position;
     this.#known = { apiKey, etag: answer.headers.etag };
     return { ...position, configs: parseAnswer(node, () => parseProject(answer.body)) };
+  }
+
+  /** Like `all`, but accepts a response without the configs that the node cannot decrypt. */
+  async partial(node: URL, request: ReadRequest): Promise<PartialValues> {
+    // The values will no longer be those of the last ETag.
+    this.#known = undefined;
+    const headers = { 'X-Config-Partial': 'true' };
+    const { answer, index, project, ageMs } = await this.#read(node, '/v1/read', { ...request, headers });
+    const parse = () => ({ configs: parseProject(answer.body), unavailable: parseUnavailable(answer.body) });
+    return { index, project, ageMs, ...parseAnswer(node, parse) };
   }
 
   /** One value. */

@@ -14,6 +14,13 @@ export function parseProject(text: string): readonly ReceivedConfig[] {
   throw new SyntaxError('no items');
 }
 
+/** The keys that a partial response leaves out. Call `parseProject` first, which checks the syntax. */
+export function parseUnavailable(text: string): readonly string[] {
+  for (const { name, start, end } of jsonMembers(text))
+    if (name === 'unavailable') return (JSON.parse(text.slice(start, end)) as readonly unknown[]).map(String);
+  return [];
+}
+
 /** The data of a `changes`. */
 export function parseChanges(text: string): readonly ReceivedConfig[] {
   JSON.parse(text);

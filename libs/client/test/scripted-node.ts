@@ -36,6 +36,10 @@ export class ScriptedNode {
   index = 10;
   ageMs = 0;
   readonly configs = new Map<string, { version: number; content: string }>();
+  /** The configs whose secrets this node cannot decrypt. */
+  readonly undecryptable = new Set<string>();
+  /** Nodes before 0.4.0 ignore X-Config-Partial. */
+  servesPartially = true;
   readonly seen: Seen[] = [];
   /** Requests without an end, reports left out. */
   open = 0;
@@ -127,6 +131,7 @@ export class ScriptedNode {
     const isStream = url.startsWith('/v1/watch');
     if (this.acceptedKey !== null && headers['x-api-key'] !== this.acceptedKey)
       return this.#refuse(response, 401, 'invalid-api-key');
+    if (this.undecryptable.size > 0) return this.#answerWithoutKey(request, response);
     switch (this.mood) {
       case 'frozen':
         return;
@@ -140,6 +145,15 @@ export class ScriptedNode {
       case 'well':
         return isStream ? this.#watch(request, response) : this.#read(request, response);
     }
+  }
+
+  #answerWithoutKey({ url = '', headers }: IncomingMessage, response: ServerResponse): void {
+    const isPartial = this.servesPartially && headers['x-config-partial'] === 'true' && url.startsWith('/v1/read');
+    if (!isPartial) return this.#refuse(response, 503, 'secrets-key-missing');
+    const served = [...this.configs].filter(([key]) => !this.undecryptable.has(key));
+    const items = served.map(([key, config]) => this.#text(key, config));
+    const body = `{"index":${this.index},"unavailable":${JSON.stringify([...this.undecryptable])},"items":[${items.join()}]}`;
+    response.writeHead(200, { 'X-Config-Index': this.index }).end(body);
   }
 
   #refuse(response: ServerResponse, status: number, code: string): void {

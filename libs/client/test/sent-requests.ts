@@ -14,6 +14,10 @@ export class SentRequests {
     subscribe(channel, this.#noteRequest);
   }
 
+  get open(): number {
+    return this.#open.size;
+  }
+
   stop(): void {
     unsubscribe(channel, this.#noteRequest);
   }

@@ -11,7 +11,7 @@ export class ConfigGuardianHealth {
   constructor(@Inject(LiveConfigs) private readonly configs: LiveConfigs) {}
 
   /**
-   * Reports "down" if the values may be older than this. Use it to notice a lost connection and not to stop the service,
+   * Reports "down" if the values may be older than this, or a config cannot be served. Use it to notice a lost connection and not to stop the service,
    * which can continue with its values.
    */
   check<Name extends string = 'configs'>(
@@ -19,6 +19,7 @@ export class ConfigGuardianHealth {
     { maxAgeMs = 60_000 }: { readonly maxAgeMs?: number } = {},
   ): ConfigsHealth<Name> {
     const { status } = this.configs;
-    return { [name]: { status: status.ageMs <= maxAgeMs ? 'up' : 'down', ...status } } as ConfigsHealth<Name>;
+    const isUp = status.ageMs <= maxAgeMs && status.unavailable === undefined;
+    return { [name]: { status: isUp ? 'up' : 'down', ...status } } as ConfigsHealth<Name>;
   }
 }

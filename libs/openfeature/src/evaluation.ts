@@ -16,7 +16,7 @@ export function evaluate<Value>(configs: LiveConfigs, flag: string, type: FlagTy
   const places = flagPlaces(flag);
   if (places.length === 0)
     throw new ParseError(`A flag is a config, such as checkout, or a place in it, such as checkout/port, not ${flag}.`);
-  const place = places.find(({ key }) => configs.has(key));
+  const place = places.find(({ key }) => configs.has(key) || configs.status.unavailable?.includes(key));
   const value = place && valueAt(configs.get(place.key), place.members);
   if (!place || value === undefined) throw new FlagNotFoundError(`There is no ${flag}.`);
   const found = value === null ? 'null' : typeof value;

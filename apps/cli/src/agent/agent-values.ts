@@ -8,5 +8,6 @@ export interface AgentValues {
     readonly source: 'live' | 'cache' | 'defaults';
     readonly index: number;
     readonly ageMs: number;
+    readonly unavailable?: readonly string[];
   };
 }

@@ -6,7 +6,11 @@ import { join } from 'node:path';
 import { AgentLog } from './agent-log';
 import { FollowedProjects } from './followed-projects';
 
-jest.mock('@config-guardian/client', () => ({ connect: jest.fn() }));
+// Specs that run in one group share this mock, so it is the real client by default.
+jest.mock('@config-guardian/client', () => {
+  const actual = jest.requireActual<{ readonly connect: typeof connect }>('@config-guardian/client');
+  return { ...actual, connect: jest.fn(actual.connect) };
+});
 
 const folder = mkdtempSync(join(tmpdir(), 'agent-projects-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -22,7 +26,7 @@ it('tells once when the nodes answer again, after a start from the cache and aft
       return status;
     },
   };
-  jest.mocked(connect).mockResolvedValue(live as unknown as Awaited<ReturnType<typeof connect>>);
+  jest.mocked(connect).mockResolvedValueOnce(live as unknown as Awaited<ReturnType<typeof connect>>);
   const lines: string[] = [];
   const log = new AgentLog('text', (line) => void lines.push(line.replace(/^\S+ /, '').trimEnd()));
   const about = { app: 'shop', instance: undefined, cacheDir: folder, tls: {}, once: false, waitMs: 1 };

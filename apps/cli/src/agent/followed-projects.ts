@@ -30,14 +30,16 @@ export class FollowedProjects implements AgentValues {
     private readonly settings: Pick<
       AgentSettings,
       'projects' | 'app' | 'instance' | 'cacheDir' | 'tls' | 'once' | 'waitMs'
-    >,
+    > &
+      Partial<Pick<AgentSettings, 'service' | 'folder'>>,
     private readonly log: AgentLog,
     private readonly onChange: () => void,
   ) {}
 
   get(key: string): { readonly text: string; readonly version: number | null } | undefined {
-    const live = this.#live.find((one) => one.has(key));
-    return live && { text: live.text(key), version: live.version(key) ?? null };
+    // A config that cannot be served still hides the one with the same key in a later project.
+    const live = this.#live.find((one) => one.has(key) || one.status.unavailable?.includes(key));
+    return live?.has(key) ? { text: live.text(key), version: live.version(key) ?? null } : undefined;
   }
 
   keys(): readonly string[] {
@@ -48,7 +50,8 @@ export class FollowedProjects implements AgentValues {
     const all = this.#live.map((one) => one.status);
     const [first] = all;
     if (!first) return { source: 'defaults', index: 0, ageMs: Infinity };
-    return all.reduce(
+    const unavailable = all.flatMap((one) => one.unavailable ?? []);
+    const combined = all.reduce(
       (worst, one) => ({
         source: ranks[one.source] > ranks[worst.source] ? one.source : worst.source,
         index: Math.min(worst.index, one.index),
@@ -56,6 +59,7 @@ export class FollowedProjects implements AgentValues {
       }),
       first,
     );
+    return { ...combined, ...(unavailable.length > 0 && { unavailable }) };
   }
 
   get positions(): Positions {
@@ -96,8 +100,8 @@ export class FollowedProjects implements AgentValues {
 
   /** Call this now and then: it logs when the nodes answer again, after a start from the cache or a long time without. */
   logReturnOfNodes(): void {
-    const { source, ageMs } = this.status;
-    const areAway = source !== 'live' || ageMs > awayMs;
+    const { source, ageMs, unavailable } = this.status;
+    const areAway = source !== 'live' || unavailable !== undefined || ageMs > awayMs;
     if (this.#areNodesAway && !areAway) this.log.info('The nodes answer again, and the values are current.');
     this.#areNodesAway = areAway;
   }
@@ -111,7 +115,7 @@ export class FollowedProjects implements AgentValues {
     const isOver = new Promise<undefined>((resolve) => signal.addEventListener('abort', () => resolve(undefined)));
     while (!signal.aborted) {
       try {
-        return await Promise.race([connect(this.#optionsFor(project)), isOver]);
+        return await Promise.race([this.#connectOnce(project), isOver]);
       } catch (error) {
         if (!(error instanceof ConfigError)) throw error;
         if (error.code !== 'no-values') stop('failed', error.message);
@@ -121,6 +125,17 @@ export class FollowedProjects implements AgentValues {
       }
     }
     return undefined;
+  }
+
+  async #connectOnce(project: ProjectSettings): Promise<LiveConfigs> {
+    const live = await connect(this.#optionsFor(project));
+    const { service, folder, once } = this.settings;
+    // A service would start without its variables, a folder would lose a file, and --once would report success.
+    const needsAll = service !== undefined || folder !== undefined || once;
+    const lacking = live.status.unavailable?.filter((key) => !live.has(key)) ?? [];
+    if (!needsAll || lacking.length === 0) return live;
+    await live.close();
+    throw new ConfigError('no-values', `There is no earlier value of ${lacking.join(', ')} to start with.`);
   }
 
   #optionsFor({ urls, apiKeyFile, keys }: ProjectSettings): ConnectOptions {

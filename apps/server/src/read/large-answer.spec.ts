@@ -8,7 +8,7 @@ const rowsOf = (count: number, content: (n: number) => string): readonly ConfigE
 const textOf = (rows: readonly ConfigEntity[]): string =>
   `{"index":7,"items":[${rows.map(({ key, version, content }) => `{"key":"${key}","version":${version},"content":${content}}`).join()}]}`;
 const anAnswer = (rows: readonly ConfigEntity[], kept?: number) =>
-  new LargeAnswer('"7"', 7, rows, () => undefined, kept);
+  new LargeAnswer('"7"', { index: 7 }, rows, () => undefined, kept);
 
 async function taken(pieces: AsyncIterable<Buffer> | Iterable<Buffer>): Promise<readonly Buffer[]> {
   const all: Buffer[] = [];

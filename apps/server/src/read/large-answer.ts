@@ -1,7 +1,7 @@
 import { promisify } from 'node:util';
 import { constants, crc32, deflateRaw } from 'node:zlib';
 import type { ConfigEntity } from '../configs/config.entity';
-import type { ProjectPiece } from './project-text';
+import type { ProjectHead, ProjectPiece } from './project-text';
 import { projectPiece } from './project-text';
 
 /** A separately compressed piece. The trailer of gzip needs checksum and length of everything up to here. */
@@ -39,7 +39,7 @@ export class LargeAnswer {
 
   constructor(
     readonly etag: string,
-    private readonly index: number,
+    private readonly head: ProjectHead,
     private readonly rows: readonly ConfigEntity[],
     private readonly onGrown: () => void,
     private readonly mostKept = 32 * 1024 ** 2,
@@ -72,7 +72,7 @@ export class LargeAnswer {
   }
 
   #textFrom(place: number): ProjectPiece {
-    return this.#text.get(place) ?? projectPiece(this.index, this.rows, place);
+    return this.#text.get(place) ?? projectPiece(this.head, this.rows, place);
   }
 
   /** Concurrent callers share the work. */

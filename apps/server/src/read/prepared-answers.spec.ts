@@ -24,17 +24,17 @@ describe('the answers of the read API', () => {
     const rows = jest.fn(() => [aRow(1)]);
     const [revision, next] = [{}, {}];
     expect(prepared.preparedProject(revision)).toBeUndefined();
-    const first = prepared.project(revision, '"1"', 1, rows);
-    expect(prepared.project(revision, '"1"', 1, rows)).toBe(first);
+    const first = prepared.project(revision, '"1"', { index: 1 }, rows);
+    expect(prepared.project(revision, '"1"', { index: 1 }, rows)).toBe(first);
     expect(prepared.preparedProject(revision)).toBe(first);
     expect(rows).toHaveBeenCalledTimes(1);
-    expect(prepared.project(next, '"2"', 2, rows)).not.toBe(first);
+    expect(prepared.project(next, '"2"', { index: 2 }, rows)).not.toBe(first);
   });
 
   it('are one body up to 8 MiB of contents, whatever stands around these', () => {
     const prepared = new PreparedAnswers();
     const projectOf = (length: number) =>
-      prepared.project({}, '"1"', 1, () => [{ ...aRow(1), content: '1'.repeat(length) }]);
+      prepared.project({}, '"1"', { index: 1 }, () => [{ ...aRow(1), content: '1'.repeat(length) }]);
     expect(projectOf(8 * 1024 ** 2)).toHaveProperty('body');
     expect(projectOf(8 * 1024 ** 2 + 1)).not.toHaveProperty('body');
   });
@@ -44,8 +44,8 @@ describe('the answers of the read API', () => {
     const large = { ...aRow(1), content: JSON.stringify('x'.repeat(9 * 1024 ** 2)) };
     const rows = jest.fn(() => [large]);
     const revision = {};
-    const first = prepared.project(revision, '"1"', 1, rows);
-    expect(prepared.project(revision, '"1"', 1, rows)).toBe(first);
+    const first = prepared.project(revision, '"1"', { index: 1 }, rows);
+    expect(prepared.project(revision, '"1"', { index: 1 }, rows)).toBe(first);
     expect(rows).toHaveBeenCalledTimes(1);
   });
 
@@ -54,7 +54,7 @@ describe('the answers of the read API', () => {
     // 27 MiB as UTF-8, so only two of them fit into 64 MiB.
     const rows = [{ ...aRow(1), content: JSON.stringify('字'.repeat(9 * 1024 ** 2)) }];
     const revisions = [{}, {}, {}];
-    const answerOf = (revision: object) => prepared.project(revision, '"1"', 1, () => rows) as LargeAnswer;
+    const answerOf = (revision: object) => prepared.project(revision, '"1"', { index: 1 }, () => rows) as LargeAnswer;
     const answers = revisions.map((revision) => {
       const answer = answerOf(revision);
       expect([...answer.text()]).toHaveLength(1);

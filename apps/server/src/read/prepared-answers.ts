@@ -6,6 +6,7 @@ import { CompressedBodies } from './compression/compressed-bodies';
 import { Compressor } from './compression/compressor';
 import { LargeAnswer } from './large-answer';
 import { plainText, projectPieces } from './project-text';
+import type { ProjectHead } from './project-text';
 
 /** A response that was built once: the ETag of the plain bytes, and the bytes, compressed on first request. */
 export interface PreparedAnswer {
@@ -89,7 +90,7 @@ export class PreparedAnswers {
   project(
     revision: object,
     etag: string,
-    index: number,
+    head: ProjectHead,
     rows: () => readonly ConfigEntity[],
   ): PreparedAnswer | LargeAnswer {
     const kept = this.#projects.get(revision) ?? this.#largeAnswers.get(revision)?.answer;
@@ -97,12 +98,12 @@ export class PreparedAnswers {
     const all = rows();
     const characters = all.reduce((sum, { content }) => sum + content.length, 0);
     if (characters <= longestBody)
-      return this.#projects.add(revision, etag, inOwnMemory(Buffer.concat([...projectPieces(index, all)])));
+      return this.#projects.add(revision, etag, inOwnMemory(Buffer.concat([...projectPieces(head, all)])));
     const onGrown = (): void => {
       // The cache computes the size again only for a new object.
       if (this.#largeAnswers.peek(revision)?.answer === answer) this.#largeAnswers.set(revision, { answer });
     };
-    const answer = new LargeAnswer(etag, index, all, onGrown);
+    const answer = new LargeAnswer(etag, head, all, onGrown);
     this.#largeAnswers.set(revision, { answer });
     return answer;
   }

@@ -14,9 +14,16 @@ export interface ProjectPiece {
   readonly next: number;
 }
 
+/** The fields of a project response besides its items. */
+export interface ProjectHead {
+  readonly index: number;
+  /** The keys of configs that exist but are left out, because this node cannot decrypt their secrets. */
+  readonly unavailable?: readonly string[];
+}
+
 /** The piece that begins with the row at `place`. A piece is longer than others only by its last config. */
-export function projectPiece(index: number, rows: readonly ConfigEntity[], place: number): ProjectPiece {
-  const parts = place === 0 ? [`{"index":${index},"items":[`] : [];
+export function projectPiece(head: ProjectHead, rows: readonly ConfigEntity[], place: number): ProjectPiece {
+  const parts = place === 0 ? [`${JSON.stringify(head).slice(0, -1)},"items":[`] : [];
   let next = place;
   for (let characters = 0; characters < pieceCharacters && next < rows.length; next++) {
     const text = plainText(rows[next]!);
@@ -28,10 +35,10 @@ export function projectPiece(index: number, rows: readonly ConfigEntity[], place
 }
 
 /** The text of all configs of a project in pieces, each made when it is asked for. */
-export function* projectPieces(index: number, rows: readonly ConfigEntity[]): Generator<Buffer> {
+export function* projectPieces(head: ProjectHead, rows: readonly ConfigEntity[]): Generator<Buffer> {
   let next = 0;
   do {
-    const piece = projectPiece(index, rows, next);
+    const piece = projectPiece(head, rows, next);
     next = piece.next;
     yield piece.bytes;
   } while (next < rows.length);

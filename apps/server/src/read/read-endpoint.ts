@@ -64,11 +64,15 @@ export class ReadEndpoint {
     // The key may have been replaced during the authentication.
     const projectId = this.apiKeys.projectOf(apiKey) ?? reject('invalid-api-key');
     const known = request.headers['if-none-match'];
+    const selected = keys === undefined ? null : new Set(keys.split(','));
+    const acceptsPartial = key === null && request.headers['x-config-partial'] === 'true';
+    const partial = acceptsPartial ? this.reads.partial(projectId, selected, known) : undefined;
+    if (partial) return sendAnswer(request, response.vary('X-Config-Partial'), partial);
     const found =
       key !== null
         ? this.reads.config(projectId, key, raw === 'true' ? 'raw' : 'plain')
-        : keys !== undefined
-          ? this.reads.selection(projectId, new Set(keys.split(',')), known)
+        : selected
+          ? this.reads.selection(projectId, selected, known)
           : this.reads.project(projectId, known);
     return sendAnswer(request, response, found, isUnchanged);
   }

@@ -18,6 +18,14 @@ const headers = {
   },
 };
 
+const partialHeader = {
+  name: 'X-Config-Partial',
+  required: false,
+  description:
+    'With `true`, a read of several configs lists those that the node cannot decrypt under `unavailable`, instead of failing with 503 `secrets-key-missing`.',
+  schema: { type: 'string' as const },
+};
+
 const config = { $ref: getSchemaPath(ReadConfigDto) };
 const project = { $ref: getSchemaPath(ReadSnapshotDto) };
 const raw = { description: 'With raw=true: the bare content, any JSON value.' };
@@ -56,6 +64,7 @@ export function ReadRoute({ operationId, summary, description, answers, credenti
       description: 'The ETag of an earlier answer, in whichever coding it came: 304 when it still holds.',
       schema: { type: 'string' },
     }),
+    ...(answers === 'config' ? [] : [ApiHeader(partialHeader)]),
     ApiResponse({ status: 200, description: 'OK', headers, content: { 'application/json': { schema } } }),
     ApiResponse({ status: 304, description: 'The ETag in If-None-Match still holds; no body.', headers }),
     Problems(

@@ -64,6 +64,13 @@ export class ReadSnapshotDto {
   })
   readonly index: number;
 
+  @ApiPropertyOptional({
+    type: [String],
+    description:
+      'Only with `X-Config-Partial: true`: the keys of configs that exist but are not in `items`, because the node cannot decrypt their secrets.',
+  })
+  readonly unavailable?: readonly string[];
+
   @ApiProperty({ type: [ReadConfigDto], description: 'Every config of the project, by key.' })
   readonly items: ReadConfigDto[];
 }

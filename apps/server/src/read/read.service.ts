@@ -14,13 +14,14 @@ import { PreparedAnswers } from './prepared-answers';
 import type { ProjectRevision } from './project-revisions';
 import { ProjectRevisions } from './project-revisions';
 import { projectPieces } from './project-text';
+import type { ProjectHead } from './project-text';
 import type { Audience } from './watch/event-frames';
 
 /** Responses are cached for this many lists of keys: most clients of a service request the same one. */
 const keptSelections = 1_000;
 
 /** With only some of the configs, it also depends on which: somebody who asks for more does not have them yet. */
-const etagOf = ({ index }: ProjectRevision, selection?: readonly string[]): string =>
+const etagOf = ({ index }: Pick<ProjectRevision, 'index'>, selection?: readonly string[]): string =>
   selection === undefined ? `"${index}"` : `"${index}.${markOf(selection.join())}"`;
 
 /** Builds the responses of the read API from the current state, synchronously. */
@@ -57,12 +58,40 @@ export class ReadService {
   selection(projectId: string, keys: ReadonlySet<string>, ifNoneMatch?: string): PreparedAnswer | LargeAnswer {
     const revision = this.revisions.of(projectId);
     const selected = [projectId, ...[...keys].sort()];
-    const etag = etagOf(revision, selected);
+    return this.#selected({ index: revision.index }, selected, () => this.#rowsOf(projectId, keys), ifNoneMatch);
+  }
+
+  /**
+   * The configs that this node can decrypt, and the keys of the others. Only for clients that ask for it: older ones would
+   * take the omitted configs for deleted. Undefined if all can be decrypted.
+   */
+  partial(
+    projectId: string,
+    keys: ReadonlySet<string> | null,
+    ifNoneMatch?: string,
+  ): PreparedAnswer | LargeAnswer | undefined {
+    const stored = this.#storedRows(projectId, keys);
+    const filled = stored.map((row) => this.secrets.tryFill(row));
+    const unavailable = stored.filter((_row, n) => !filled[n]).map(({ key }) => key);
+    if (unavailable.length === 0) return undefined;
+    // No config key has a space, so this never equals a complete selection.
+    const selected = [projectId, ...[...(keys ?? [])].sort(), `without ${markOf(unavailable.join())}`];
+    const head = { index: this.revisions.of(projectId).index, unavailable };
+    return this.#selected(head, selected, () => filled.filter((row) => row !== undefined), ifNoneMatch);
+  }
+
+  #selected(
+    head: ProjectHead,
+    selected: readonly string[],
+    rows: () => readonly ConfigEntity[],
+    ifNoneMatch?: string,
+  ): PreparedAnswer | LargeAnswer {
+    const etag = etagOf(head, selected);
     if (namesEtag(ifNoneMatch, etag)) return this.prepared.withoutBody(etag);
-    const name = [revision.index, ...selected].join();
+    const name = [head.index, ...selected].join();
     const selection = this.#selections.get(name) ?? {};
     this.#selections.set(name, selection);
-    return this.prepared.project(selection, etag, revision.index, () => this.#rowsOf(projectId, keys));
+    return this.prepared.project(selection, etag, head, rows);
   }
 
   /** Rejects if the values for services are not at hand, because this node lacks a key. */
@@ -72,13 +101,13 @@ export class ReadService {
 
   /** The text of the configs with these keys, or of all, in pieces. People get the references to secrets as they are. */
   projectPieces(projectId: string, keys: ReadonlySet<string> | null, audience: Audience): Iterable<Buffer> {
-    if (audience === 'people')
-      return projectPieces(this.revisions.of(projectId).index, this.#storedRows(projectId, keys));
+    const head = { index: this.revisions.of(projectId).index };
+    if (audience === 'people') return projectPieces(head, this.#storedRows(projectId, keys));
     if (keys === null) {
       const answer = this.#projectAnswer(projectId);
       return 'body' in answer ? [answer.body] : answer.text();
     }
-    return projectPieces(this.revisions.of(projectId).index, this.#rowsOf(projectId, keys));
+    return projectPieces(head, this.#rowsOf(projectId, keys));
   }
 
   #storedRows(projectId: string, keys: ReadonlySet<string> | null): readonly ConfigEntity[] {
@@ -94,7 +123,7 @@ export class ReadService {
     const revision = this.revisions.of(projectId);
     const rows = (): readonly ConfigEntity[] =>
       Array.from(this.consensus.state.of(configs).list('byProject', [projectId]), (row) => this.secrets.fill(row));
-    return this.prepared.project(revision, etagOf(revision), revision.index, rows);
+    return this.prepared.project(revision, etagOf(revision), { index: revision.index }, rows);
   }
 }
 

@@ -75,6 +75,8 @@ describe('the values of secrets', () => {
     const without = secretsOf(consensus, machine.events).values;
     const refusal = { code: 'secrets-key-missing', message: expect.stringContaining('encrypted with the key "b"') };
     expect(() => without.requireKeys('p1', referring)).toThrow(expect.objectContaining(refusal));
+    const mistyped = secretsOf(consensus, machine.events, `b:${'N'.repeat(32)}`).values;
+    expect(() => mistyped.requireKeys('p1', referring)).toThrow('has a different value in SECRETS_KEYS');
     // Whoever needs no lost secret is served.
     expect(() => without.requireKeys('p1', () => [{}, { secrets: '{"mail":1}' }])).not.toThrow();
   });

@@ -11,6 +11,8 @@ const patienceMs = 5_000;
 export async function checkAgent(listen: string): Promise<string> {
   const { status, body } = await ask(listen);
   if (status === 200) return body;
+  if (status === 503 && body.includes('"unavailable"'))
+    return stop('failed', `The agent at ${listen} has configs that the nodes cannot serve: ${body}`);
   return stop('failed', status === 503 ? `The agent at ${listen} has no values yet.` : `No agent is at ${listen}.`);
 }
 

@@ -27,8 +27,9 @@ function* membersOf(configs: readonly HeldConfig[]): Generator<string> {
 
 /** Whether there are values, where they are from, and how old they may be. Status 200 or 503, for probes. */
 export function healthAnswer(values: AgentValues): Answer {
-  const { source, index, ageMs } = values.status;
+  const { index, ageMs, unavailable } = values.status;
+  const source = unavailable ? 'partial' : values.status.source;
   // The age of defaults is infinite, for which JSON has null.
-  const body = JSON.stringify({ source, index, ageMs: Math.round(ageMs) });
-  return { status: hasValues(values) ? 200 : 503, body };
+  const body = JSON.stringify({ source, index, ageMs: Math.round(ageMs), unavailable });
+  return { status: hasValues(values) && !unavailable ? 200 : 503, body };
 }

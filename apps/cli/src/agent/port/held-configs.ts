@@ -16,6 +16,7 @@ export const hasValues = ({ status }: AgentValues): boolean => status.source !==
 /** All configs at this moment, by key. */
 export function allConfigs(values: AgentValues): readonly HeldConfig[] {
   refuseEarly(values);
+  for (const key of values.status.unavailable ?? []) requireConfig(values, key);
   return [...values.keys()].sort().flatMap((key) => findConfig(values, key) ?? []);
 }
 
@@ -23,6 +24,8 @@ export function requireConfig(values: AgentValues, key: string): HeldConfig {
   refuseEarly(values);
   const found = findConfig(values, key);
   if (found) return found;
+  if (values.status.unavailable?.includes(key))
+    throw new RefusedRequest(503, 'secrets-key-missing', `No node can decrypt the secrets of ${key}.`);
   throw new RefusedRequest(404, 'config-not-found', `There is no config ${JSON.stringify(key)}.`);
 }
 

@@ -12,7 +12,8 @@ export type PortProblem =
   | 'not-ready'
   | 'payload-too-large'
   | 'request-timeout'
-  | 'route-not-found';
+  | 'route-not-found'
+  | 'secrets-key-missing';
 
 /** A request that gets an error instead of a value. */
 export class RefusedRequest extends Error {

@@ -1,0 +1,95 @@
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { eventually } from '../../../test/support/eventually';
+import type { ConnectOptions, LiveConfigs } from '../src';
+import { ClientWorld } from './client-of-test';
+import type { ScriptedNode } from './scripted-node';
+
+let world: ClientWorld;
+beforeEach(() => void (world = new ClientWorld()));
+afterEach(() => world.end());
+
+/** Lets simulated time pass only while no request is in flight, so that none times out on a busy machine. */
+const advanceUntil = (what: string, isDone: () => boolean): Promise<true> =>
+  eventually(what, () => {
+    if (!isDone() && world.sent.open === 0) world.clock.advance(500);
+    return isDone();
+  });
+
+function loseKey(node: ScriptedNode): void {
+  node.undecryptable.add('db');
+  node.endStreams();
+}
+
+async function aFollowedNode(): Promise<{ node: ScriptedNode; config: LiveConfigs }> {
+  const node = await world.node({ db: 'old', flags: 1 });
+  const config = await world.connect();
+  await eventually('a stream', () => node.streams.size === 1);
+  return { node, config };
+}
+
+describe('a config that no node can decrypt', () => {
+  it('keeps its last value and is reported, while the other configs stay current', async () => {
+    const { node, config } = await aFollowedNode();
+    const changed: string[] = [];
+    config.on((changes) => changed.push(...changes.map(({ key }) => key)));
+    loseKey(node);
+    await advanceUntil('a warning', () => world.warnings.length > 0);
+    node.change({ db: 'new', flags: 2 });
+    await advanceUntil('the other config changes', () => config.get('flags') === 2);
+    expect([config.get('db'), changed]).toEqual(['old', ['flags']]);
+    // The index stays, so that nobody takes the change for applied.
+    expect(config.status).toMatchObject({ unavailable: ['db'], index: 10 });
+    expect(world.warnings).toEqual([expect.stringMatching(/cannot serve db.*scripted secrets-key-missing/)]);
+
+    node.undecryptable.clear();
+    await advanceUntil('the config is served again', () => config.get('db') === 'new');
+    expect(config.status).toEqual({ source: 'live', index: 11, ageMs: expect.any(Number) });
+    expect(changed).toEqual(['flags', 'db']);
+  });
+
+  it('is reported with all others by a node of an older release', async () => {
+    const { node, config } = await aFollowedNode();
+    node.servesPartially = false;
+    loseKey(node);
+    await advanceUntil('a warning', () => world.warnings.length > 0);
+    expect([config.status.unavailable, config.get('db')]).toEqual([['db', 'flags'], 'old']);
+  });
+});
+
+it('follows another node without a warning when only one cannot decrypt', async () => {
+  const [broken, healthy] = [await world.node({ db: 'old' }), await world.node({ db: 'old' })];
+  const config = await world.connect();
+  await eventually('a stream', () => broken.streams.size === 1);
+  broken.undecryptable.add('db');
+  broken.endStreams();
+  await advanceUntil('a stream of the other node', () => healthy.streams.size === 1);
+  expect([world.warnings, config.status.unavailable]).toEqual([[], undefined]);
+});
+
+describe('a start while a config cannot be decrypted', () => {
+  async function start(options: Partial<ConnectOptions>): Promise<LiveConfigs> {
+    loseKey(await world.node({ db: 'old', flags: 1 }));
+    let isSettled = false;
+    const starting = world.connect({ waitMs: 5_000, ...options }).finally(() => (isSettled = true));
+    const [config] = await Promise.all([starting, advanceUntil('the start ends', () => isSettled)]);
+    return config;
+  }
+
+  it('serves the other named configs, and neither reports nor caches that one as missing', async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'client-'));
+    const cacheFile = join(folder, 'cache.json');
+    const config = await start({ keys: ['db', 'flags'], cacheFile });
+    expect(config.get('flags')).toBe(1);
+    expect(() => config.get('db')).toThrow(expect.objectContaining({ code: 'unavailable' }));
+    expect(world.warnings).toEqual([expect.stringContaining('cannot serve db')]);
+    await config.close();
+    expect(existsSync(cacheFile)).toBe(false);
+    rmSync(folder, { recursive: true });
+  });
+
+  it('fails for a whole project, whose list of configs would be incomplete', async () => {
+    await expect(start({})).rejects.toMatchObject({ code: 'no-values' });
+  });
+});
