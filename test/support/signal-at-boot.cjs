@@ -11,6 +11,8 @@ function signalAndWait(tries) {
 }
 
 signalAndWait(20_000);
+// Node acts on the signal a second time in the event loop, so that has to run.
+setImmediate(() => undefined);
 process.on('exit', () => {
   signalAndWait(10);
   writeSync(2, `The debugger is ${inspector.url() ? 'open' : 'closed'}.\n`);

@@ -7,5 +7,12 @@ import { close, url } from 'node:inspector';
 export function disableDebuggerSignal(): void {
   process.on('SIGUSR1', () => undefined);
   const isRequested = [...process.execArgv, process.env['NODE_OPTIONS']].join(' ').includes('--inspect');
-  if (!isRequested && url() !== undefined) close();
+  if (isRequested) return;
+  closeDebugger();
+  // Node acts on such a signal twice: immediately, and again in the first turn of the event loop.
+  setImmediate(closeDebugger);
+}
+
+function closeDebugger(): void {
+  if (url() !== undefined) close();
 }

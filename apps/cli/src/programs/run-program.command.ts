@@ -28,7 +28,7 @@ interface Options {
 
 /** How long the remaining processes may take to exit after a signal has ended the command. */
 const stopTimeoutMs = 30_000;
-const advice = 'Name only the configs that it needs: cg run KEY -- ...';
+const advice = 'Name only the configs that it needs: cg run KEY --safe-env -- ...';
 
 export const runCommand = (): Command =>
   aCommand('run', 'run a program with configs in its environment; ends with its exit code')
@@ -79,7 +79,7 @@ function variablesOf(
   if (clash)
     stop(
       'failed',
-      `${clash.first} and ${clash.other} both have ${clash.name}, with other values. Name the one that you mean: cg run ${clash.other} -- ...`,
+      `${clash.first} and ${clash.other} both have ${clash.name}, with other values. Name the one that you mean: cg run ${clash.other} --safe-env -- ...`,
     );
   if (long.length > 0 && !isMounted)
     stop('failed', `Too long for the environment of a program: ${long.join(', ')}. --mount FILE gives them as a file.`);

@@ -4,6 +4,13 @@ import { close, url } from 'node:inspector';
 
 process.on('SIGUSR1', () => undefined);
 
-// A signal may have arrived while Node was booting.
+function closeDebugger(): void {
+  if (url() !== undefined) close();
+}
+
 const isRequested = [...process.execArgv, process.env['NODE_OPTIONS']].join(' ').includes('--inspect');
-if (!isRequested && url() !== undefined) close();
+if (!isRequested) {
+  // Node acts twice on a signal that arrived while it was booting: immediately, and in the first turn of the event loop.
+  closeDebugger();
+  setImmediate(closeDebugger);
+}
