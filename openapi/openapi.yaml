@@ -24759,6 +24759,9 @@ components:
         - request.failed
         - request.ended
         - config.emergency
+        - protection.changed
+        - protection.lifted
+        - secret.rotated
     WebhookFormat:
       type: string
       enum:

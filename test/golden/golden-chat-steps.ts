@@ -1,4 +1,5 @@
 import { createWebhook } from '../../apps/server/src/webhooks/commands/create-webhook.command';
+import { encryptWebhookUrls } from '../../apps/server/src/webhooks/commands/encrypt-webhook-urls.command';
 import { updateWebhook } from '../../apps/server/src/webhooks/commands/update-webhook.command';
 import type { GoldenStep } from './golden-step';
 import { step } from './golden-step';
@@ -17,4 +18,12 @@ export const chatSteps: readonly GoldenStep[] = [
   step('chat-with-environments', updateWebhook, { ...change, includeEnvironments: true }, 'root'),
   step('chat-with-environments-still', updateWebhook, { ...change, includeEnvironments: true }, 'root'),
   step('chat-without-environments', updateWebhook, { ...change, includeEnvironments: false }, 'root'),
+];
+
+/** The webhook was last changed at index 301. */
+const encrypted = { items: [{ webhookId: 'chat', modIndex: 301, url: 'https://chat.example.com/#a~encrypted' }] };
+
+export const chatEncryptionSteps: readonly GoldenStep[] = [
+  step('chat-encrypted', encryptWebhookUrls, encrypted),
+  step('chat-encrypted-late', encryptWebhookUrls, encrypted),
 ];

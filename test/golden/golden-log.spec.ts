@@ -25,6 +25,7 @@ const neverRejected = new Set([
   'account.change-groups@1',
   'account.refuse@1',
   'secret.reseal@1',
+  'webhook.encrypt-urls@1',
 ]);
 
 const lines = goldenLines();

@@ -28,7 +28,7 @@ import { deleteUserAtOnce } from '../../apps/server/src/users/commands/delete-us
 import { resetPassword } from '../../apps/server/src/users/commands/reset-password.command';
 import { updateUser } from '../../apps/server/src/users/commands/update-user.command';
 import { accountNameSteps, accountSteps } from './golden-account-steps';
-import { chatSteps } from './golden-chat-steps';
+import { chatEncryptionSteps, chatSteps } from './golden-chat-steps';
 import { clusterSteps } from './golden-cluster-steps';
 import { deletionSteps } from './golden-deletion-steps';
 import { environmentSteps } from './golden-environment-steps';
@@ -294,4 +294,5 @@ export const goldenSteps: readonly GoldenStep[] = [
   ...[...webhookPauseSteps, ...deletionSteps, ...restingSteps, ...schemaReturnSteps],
   ...[...webhookReturnSteps, ...userReturnSteps, ...requestSteps, ...chatSteps],
   ...[...accountSteps, ...secretSteps, ...accountNameSteps, ...schemaOwnerSteps],
+  ...chatEncryptionSteps,
 ];

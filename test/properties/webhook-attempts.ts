@@ -2,6 +2,7 @@ import { createPlainWebhook, createWebhook } from '../../apps/server/src/webhook
 import { deleteWebhook } from '../../apps/server/src/webhooks/commands/delete-webhook.command';
 import { deleteWebhookAtOnce } from '../../apps/server/src/webhooks/commands/delete-webhook-at-once.command';
 import { disableWebhook } from '../../apps/server/src/webhooks/commands/disable-webhook.command';
+import { encryptWebhookUrls } from '../../apps/server/src/webhooks/commands/encrypt-webhook-urls.command';
 import {
   noteWebhookPosition,
   noteWebhookProgress,
@@ -84,6 +85,11 @@ export const webhooks: readonly Maker[] = [
     return { webhookId, projectId: a.state.withDeleted(webhooksTable).get(webhookId)?.projectId ?? a.projectId() };
   }),
   makes(rotateWebhookSecret, (a) => ({ ...place(a), secret: a.mint('secret'), ifMatch: ifMatch(a) })),
+  makes(encryptWebhookUrls, (a) => {
+    const webhookId = a.pick.chance(0.5) ? a.deletedId('webhooks') : place(a).webhookId;
+    const modIndex = ifMatch(a) ?? a.state.withDeleted(webhooksTable).get(webhookId)?.modIndex ?? 0;
+    return { items: [{ webhookId, modIndex, url: 'https://hooks.example.com/#a~encrypted' }] };
+  }),
   aTest,
   aRedelivery,
   makes(disableWebhook, (a) => ({ ...place(a), reason: a.pick.of(['gone', 'failing'] as const) })),

@@ -38,7 +38,7 @@ const endedLogins = ({ changes }: Applied): number =>
 export const commandsWithoutEvents: readonly string[] = [
   ...['cluster.raise-version', 'cluster.succeed'],
   ...['webhook.create', 'webhook.update', 'webhook.delete', 'webhook.rotate-secret', 'webhook.disable'],
-  ...['webhook.note-progress', 'token.create', 'token.revoke', 'token.note-use'],
+  ...['webhook.note-progress', 'webhook.encrypt-urls', 'token.create', 'token.revoke', 'token.note-use'],
   // Whoever waits for a request looks at its events in the history.
   ...['request.open', 'request.edit', 'request.approve', 'request.reject', 'request.withdraw', 'request.stop'],
   ...['request.confirm', 'protection.set', 'protection.lift'],

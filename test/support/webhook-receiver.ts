@@ -19,6 +19,7 @@ export interface ReceivedEvent {
 
 export interface Received {
   readonly id: string;
+  readonly path: string | undefined;
   readonly headers: IncomingHttpHeaders;
   readonly body: string;
   readonly event: ReceivedEvent;
@@ -47,7 +48,13 @@ export class WebhookReceiver {
       request.on('end', () => {
         const body = Buffer.concat(chunks).toString('utf8');
         const event = JSON.parse(body) as ReceivedEvent;
-        const received = { id: String(request.headers['webhook-id']), headers: request.headers, body, event };
+        const received = {
+          id: String(request.headers['webhook-id']),
+          path: request.url,
+          headers: request.headers,
+          body,
+          event,
+        };
         receiver.received.push(received);
         receiver.answer(response, received);
       });

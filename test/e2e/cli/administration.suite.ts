@@ -220,6 +220,19 @@ it('webhook: an address is told of the events that it wants, signed with the new
   }
 });
 
+it('webhook masks the URL of a chat, except in JSON, and still finds the webhook by it', async () => {
+  const own = ['-p', (await world.aProject()).name];
+  const url = `${world.url}/services/T000/B000/credential-of-the-chat`;
+  const results = [await shell.cg('webhook', 'create', url, '--format', 'slack', ...own)];
+  expect(JSON.parse(await cg('webhook', 'list', '-o', 'json', ...own))).toMatchObject([{ url }]);
+  const commands = [['list'], ['new-secret', url], ['delete', url], ['delete', url, '--yes'], ['list', '--deleted']];
+  for (const command of [...commands, ['restore', url]]) results.push(await shell.cg('webhook', ...command, ...own));
+  for (const { out, err } of results) {
+    expect(out + err).toContain(`${world.url}/…chat`);
+    expect(out + err).not.toContain('credential');
+  }
+});
+
 it('webhook delete tells how it comes back, and restore does so', async () => {
   const own = ['-p', (await world.aProject()).name];
   const url = `${world.url}/hook`;

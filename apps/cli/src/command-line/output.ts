@@ -1,4 +1,12 @@
-import { indentJson, isJsonObject, jsonText, member, secretNamed } from '@config-guardian/values';
+import {
+  indentJson,
+  isJsonObject,
+  jsonText,
+  member,
+  secretNamed,
+  shortenPair,
+  truncate,
+} from '@config-guardian/values';
 import type { JsonObject, JsonValue } from '@config-guardian/values';
 import { yamlText } from '@config-guardian/values/yaml';
 import { environmentOf, envFile } from '../files/env-file';
@@ -90,8 +98,15 @@ export class Output {
 export const count = (number: number, thing: string): string => `${number} ${thing}${number === 1 ? '' : 's'}`;
 
 /** A value on one line, shortened. */
-export function shortText(value: JsonValue | undefined): string {
-  const text = jsonText(value ?? null);
-  const most = isJsonObject(value) ? 200 : 120;
-  return text.length > most ? `${text.slice(0, most)}…` : text;
-}
+export const shortText = (value: JsonValue | undefined): string =>
+  truncate(jsonText(value ?? null), maxLengthOf(value));
+
+/** Two values that are compared on one line, shortened around their difference. */
+export const shortTexts = (
+  left: JsonValue | undefined,
+  right: JsonValue | undefined,
+  keepDifference = false,
+): readonly [string, string] =>
+  shortenPair(jsonText(left ?? null), jsonText(right ?? null), maxLengthOf(left), { keepDifference });
+
+const maxLengthOf = (value: JsonValue | undefined): number => (isJsonObject(value) ? 200 : 120);

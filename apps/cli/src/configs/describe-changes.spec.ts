@@ -5,3 +5,9 @@ it('shows names and values on a line each, and lets none of them reach the termi
   const changes = changesBetween({ port: 1 }, { port: 2, '\u001b[2J\n': 'right\u202eleft' });
   expect(terminalText(describeChanges(changes))).toBe('/port 1 → 2\n/\\u001b[2J\\n + "right\\u202eleft"\n');
 });
+
+it('shows where two long values differ', () => {
+  const url = (host: string): string => `postgres://app@db/orders?${'option=1&'.repeat(30)}host=${host}`;
+  const [line] = describeChanges(changesBetween(url('db.internal'), url('db.example')));
+  expect(line).toMatch(/host=db\.internal" → .*host=db\.example"$/);
+});

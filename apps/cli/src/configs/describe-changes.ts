@@ -1,15 +1,17 @@
-import { diffJson } from '@config-guardian/values';
+import { diffJson, jsonText } from '@config-guardian/values';
 import type { Change, JsonValue } from '@config-guardian/values';
-import { shortText } from '../command-line/output';
+import { shortText, shortTexts } from '../command-line/output';
 
-/** One line per changed value: `/port 8080 → 9090`. */
-export const describeChanges = (changes: readonly Change[]): readonly string[] => changes.map(describeChange);
+/** One line per changed value: `/port 8080 → 9090`. With `isComplete`, only unchanged parts of a value are cut. */
+export const describeChanges = (changes: readonly Change[], { isComplete = false } = {}): readonly string[] =>
+  changes.map((change) => describeChange(change, isComplete));
 
-function describeChange({ pointer, kind, before, after }: Change): string {
+function describeChange({ pointer, kind, before, after }: Change, isComplete: boolean): string {
+  const textOf = (value: JsonValue | undefined): string => (isComplete ? jsonText(value ?? null) : shortText(value));
   const place = pointer === '' ? '' : `${pointer} `;
-  if (kind === 'added') return `${place}+ ${shortText(after)}`;
-  if (kind === 'removed') return `${place}- ${shortText(before)}`;
-  return `${place}${shortText(before)} → ${shortText(after)}`;
+  if (kind === 'added') return `${place}+ ${textOf(after)}`;
+  if (kind === 'removed') return `${place}- ${textOf(before)}`;
+  return place + shortTexts(before, after, isComplete).join(' → ');
 }
 
 export const changesBetween = (before: JsonValue, after: JsonValue): readonly Change[] =>

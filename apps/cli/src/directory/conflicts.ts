@@ -1,5 +1,5 @@
 import { jsonText } from '@config-guardian/values';
-import { shortText } from '../command-line/output';
+import { shortText, shortTexts } from '../command-line/output';
 import { shellWord } from '../command-line/shell-word';
 import { stop } from '../command-line/stopped';
 import type { Compared } from './compare-directory';
@@ -36,7 +36,10 @@ export function describeConflict({ key, local, stored, places }: Conflict, targe
     ];
   if (!places) return [`Nobody can tell which ${key} is newer. To keep yours: cg set ${key} -f ${local.path}${target}`];
   return places.map(({ pointer, value, parentValue }) => {
-    const [here, there] = [value, parentValue].map((one) => (one === undefined ? 'nothing' : shortText(one)));
+    const [here, there] =
+      value === undefined || parentValue === undefined
+        ? [value, parentValue].map((one) => (one === undefined ? 'nothing' : shortText(one)))
+        : shortTexts(value, parentValue);
     const place = pointer === '' ? key : `${key}#${pointer}`;
     const text = value === undefined ? undefined : jsonText(value);
     const keep =

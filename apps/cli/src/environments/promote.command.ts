@@ -4,7 +4,7 @@ import type { InputError } from '../api/refusal';
 import { Refusal } from '../api/refusal';
 import type { Context } from '../command-line/command';
 import { aCommand, running } from '../command-line/command';
-import { shortText } from '../command-line/output';
+import { shortText, shortTexts } from '../command-line/output';
 import { shellWord } from '../command-line/shell-word';
 import { stop } from '../command-line/stopped';
 import { hangingIndent } from '../command-line/terminal-text';
@@ -83,7 +83,7 @@ export const promoteCommand = (): Command =>
         const items = promotion.changesets.flatMap((changeset) => changeset.items);
         out.object(promotion, items.flatMap(describeItem));
         for (const { key, pointer, value, parentValue } of promotion.kept)
-          out.tell(`${name} keeps its own ${key}${pointer} ${shortText(value)}, not ${shortText(parentValue)}.`);
+          out.tell(`${name} keeps its own ${key}${pointer} ${shortTexts(value, parentValue).join(', not ')}.`);
         for (const { key, pointer, value } of promotion.ended)
           out.tell(`${key}${pointer} ${shortText(value)} is the value of the project again.`);
         const errors = items.flatMap((item) =>

@@ -67,7 +67,7 @@ export const shortId = ({ id }: Pick<ChangeRequest, 'id'>): string => id.slice(0
 
 const marks = { create: '+', update: '~', rollback: '~', delete: '-' } as const;
 
-/** What it changes, as `cg diff` shows it. */
+/** The changes as `cg diff` shows them, but with every changed character, because people approve what they see here. */
 export const describeItems = (
   items: readonly RequestItem[],
   placeOf?: (projectId: string) => string,
@@ -79,7 +79,7 @@ export const describeItems = (
         [
           `${marks[operation]} ${key}${placeOf ? `  (${placeOf(projectId)})` : ''}`,
           ...describeSchemas(item),
-          ...describeChanges(changes),
+          ...describeChanges(changes, { isComplete: true }),
           ...errors.map(
             ({ pointer = '', message }) => `${pointer.replace(/^\/items\/\d+(?:\/content)?/, '')} ${message}`,
           ),

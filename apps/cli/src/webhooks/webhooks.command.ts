@@ -1,3 +1,4 @@
+import { webhookLabel } from '@config-guardian/values';
 import type { Command } from 'commander';
 import { Option } from 'commander';
 import type { Api } from '../api/api';
@@ -13,6 +14,7 @@ import type { Project } from '../projects/find-project';
 interface Webhook {
   readonly id: string;
   readonly url: string;
+  readonly format?: string;
   readonly events: readonly string[];
   readonly enabled: boolean;
   readonly failingSince: string | null;
@@ -33,11 +35,12 @@ const listCommand = (): Command =>
     .action(
       running(async ({ api, out, chosenProject }, { deleted }: { readonly deleted?: true }) => {
         const project = await chosenProject();
-        if (deleted) return listDeleted(api, out, deletedWebhooks(project));
+        if (deleted)
+          return listDeleted<Webhook & Deleted>(api, out, { ...deletedWebhooks(project), nameOf: webhookLabel });
         const items = await api.list<Webhook>(pathOf(project));
         if (items.length === 0) out.tell(`${project.name} has no webhooks.`);
         out.list(items, {
-          URL: ({ url }) => url,
+          URL: webhookLabel,
           EVENTS: ({ events }) => events.join(' '),
           STATE: ({ enabled, failingSince }) =>
             enabled ? (failingSince ? `fails since ${failingSince}` : 'on') : 'off',
@@ -71,7 +74,7 @@ const createCommand = (): Command =>
           const body = { url, events, format, includeEnvironments, description };
           const created = await api.change<WithSecret>('POST', pathOf(project), body);
           await showSecret(out, created, target);
-          out.tell(`${url} is told of the changes of ${project.name}.`);
+          out.tell(`${webhookLabel(created)} is told of the changes of ${project.name}.`);
         },
       ),
     );
@@ -83,13 +86,13 @@ const secretCommand = (): Command =>
     .action(
       running(async ({ api, out, chosenProject, target }, given: string) => {
         const project = await chosenProject();
-        const { id, url } = await findWebhook(api, project, given);
+        const { id } = await findWebhook(api, project, given);
         const path = `${pathOf(project)}/${id}/rotate-secret`;
         const made = await api.change<WithSecret & { readonly previousSecretUntil: string | null }>('POST', path);
         await showSecret(out, made, target);
         const until = made.previousSecretUntil;
         out.tell(
-          `Calls to ${url} are signed with it${until === null ? '' : `, and until ${until} with the old one too`}.`,
+          `Calls to ${webhookLabel(made)} are signed with it${until === null ? '' : `, and until ${until} with the old one too`}.`,
         );
       }),
     );
@@ -101,7 +104,8 @@ const deleteCommand = (): Command =>
     .action(
       running(async ({ api, out, chosenProject, target }, given: string, { yes }: { readonly yes?: true }) => {
         const project = await chosenProject();
-        const { id, url } = await findWebhook(api, project, given);
+        const webhook = await findWebhook(api, project, given);
+        const [id, url] = [webhook.id, webhookLabel(webhook)];
         const path = `${pathOf(project)}/${id}`;
         const preview = await requireYes(api, {
           path,
@@ -126,7 +130,7 @@ const restoreCommand = (): Command =>
         const { id } = await findDeleted(api, given, deletedWebhooks(project));
         const restored = await api.change<Webhook>('POST', `${pathOf(project)}/${id}/restore`);
         out.object(restored, '');
-        out.tell(`${restored.url} is told of the changes of ${project.name} again.`);
+        out.tell(`${webhookLabel(restored)} is told of the changes of ${project.name} again.`);
       }),
     );
 
@@ -155,6 +159,6 @@ interface WithSecret extends Webhook {
 const showSecret = (out: Output, made: WithSecret, target: string): Promise<void> =>
   showOnce(out, made, {
     secret: made.secret,
-    name: `the secret of the webhook ${made.url}`,
+    name: `the secret of the webhook ${webhookLabel(made)}`,
     otherwise: `This makes another one: cg webhook new-secret ${made.id}${target}`,
   });

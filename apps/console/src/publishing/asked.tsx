@@ -1,3 +1,4 @@
+import { truncate } from '@config-guardian/values';
 import { persistently } from '../api/persistent-write';
 import { hasCode } from '../api/problem';
 import type { RequestDraft, WholeRequest } from '../api/requests';
@@ -9,8 +10,7 @@ import { tellDone, tellTrouble } from '../ui/notices';
 const longestTitle = 200;
 
 /** The title of a request, which says what it is about to those who have many of them. */
-export const shortTitle = (title: string): string =>
-  title.length > longestTitle ? `${title.slice(0, longestTitle - 1)}…` : title;
+export const shortTitle = (title: string): string => truncate(title, longestTitle);
 
 export const approvalsOf = (count: number): string => (count === 1 ? 'one approval' : `${count} approvals`);
 

@@ -18,6 +18,7 @@ interface DeletionDialogProps {
   readonly kind: Kind;
   /** The path of what would be deleted in the API. */
   readonly path: string;
+  /** For kind `other` it replaces the name in the preview, which may be a chat's secret URL. */
   readonly name: string;
   /** What else happens, such as to those who use it. */
   readonly children?: ReactNode;
@@ -34,7 +35,7 @@ export function DeletionDialog({ path, name, children, onClose, ...props }: Dele
     <Modal opened onClose={onClose} title={`Delete ${name}?`}>
       <Awaited answer={answer} height={120}>
         {(preview) => (
-          <Confirmation {...props} preview={preview} onClose={onClose}>
+          <Confirmation {...props} preview={props.kind === 'other' ? { ...preview, name } : preview} onClose={onClose}>
             {children}
           </Confirmation>
         )}

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { unescapeToken } from '@config-guardian/values';
+import { shortenPair, truncate, unescapeToken } from '@config-guardian/values';
 import type { Shapes } from '../api/client';
 import { sayingChange } from '../json/secret-references';
 import { Written } from './written-text';
@@ -20,8 +20,8 @@ export interface ShownChange extends ShownPlace {
 export const toChanges = (changes: readonly Shapes['ChangeDto'][]): readonly ShownChange[] =>
   changes.map(({ before, after, ...place }) => ({ ...place, before: before?.text, after: after?.text }));
 
-/** Stands for a value that is too long for a list. */
-const long = '…';
+/** Stand for values that the server has omitted because of their length. */
+const [long, otherLong] = ['(a long value)', '(another long value)'];
 
 /**
  * The same for the first changes of a version. The whole value of a config that came or went says less than its key, so
@@ -33,7 +33,7 @@ export const toFirstChanges = (changes: readonly Shapes['ShownChangeDto'][]): re
     .map(({ pointer, positions, kind, before, after }) => ({
       ...{ pointer, positions },
       ...(kind !== 'added' && { before: before?.text ?? long }),
-      ...(kind !== 'removed' && { after: after?.text ?? long }),
+      ...(kind !== 'removed' && { after: after?.text ?? (kind === 'changed' && !before ? otherLong : long) }),
     }));
 
 /** The schema that a config is checked against. */
@@ -64,7 +64,13 @@ export const placeWithEntries = ({ pointer, positions = [] }: ShownPlace): strin
     .map((part, place) => (positions.includes(place) ? `entry ${Number(part) + 1}` : unescapeToken(part)))
     .join(' › ') || 'the whole value';
 
-const shorten = (text: string): string => (text.length > longest ? `${text.slice(0, longest)}…` : text);
+type Side = string | undefined;
+
+/** Shortens two values around their difference. A missing side stays undefined. */
+export const shortenSides = (left: Side, right: Side, maxLength: number): readonly [Side, Side] =>
+  left === undefined || right === undefined
+    ? [left && truncate(left, maxLength), right && truncate(right, maxLength)]
+    : shortenPair(left, right, maxLength);
 
 export const schemaOf = ({
   schemaId,
@@ -97,6 +103,38 @@ export const SchemaChange = ({ before, after }: { before: SchemaThere; after: Sc
   </>
 );
 
+function ChangeLine({ pointer, positions, before, after }: ShownChange) {
+  const [isFull, setIsFull] = useState(false);
+  const [old, next] = shortenSides(before, after, isFull ? Infinity : longest);
+  return (
+    <li>
+      <b>
+        <Written>{placeWithEntries({ pointer, positions })}</Written>
+      </b>{' '}
+      {old === undefined ? 'new: ' : next === undefined ? 'removed: ' : ''}
+      {old !== undefined && (
+        <del>
+          <Written isCode>{old}</Written>
+        </del>
+      )}
+      {old !== undefined && next !== undefined && ' → '}
+      {next !== undefined && (
+        <ins>
+          <Written isCode>{next}</Written>
+        </ins>
+      )}
+      {(old !== before || next !== after) && (
+        <>
+          {' '}
+          <button type="button" className="link" onClick={() => setIsFull(true)}>
+            Show in full
+          </button>
+        </>
+      )}
+    </li>
+  );
+}
+
 /** Lists changes in words: what is new, what was removed, and what was replaced. */
 export function ChangeList({ changes, schemas: [before, after] = [null, null] }: ChangeListProps) {
   const [isWhole, setIsWhole] = useState(changes.length <= atFirst + 2);
@@ -107,27 +145,12 @@ export function ChangeList({ changes, schemas: [before, after] = [null, null] }:
           <SchemaChange before={before} after={after} />
         </li>
       )}
-      {(isWhole ? changes : changes.slice(0, atFirst))
-        .map(sayingChange)
-        .map(({ pointer, positions, before, after }) => (
-          <li key={`${pointer} ${before === undefined} ${after === undefined}`}>
-            <b>
-              <Written>{placeWithEntries({ pointer, positions })}</Written>
-            </b>{' '}
-            {before === undefined ? 'new: ' : after === undefined ? 'removed: ' : ''}
-            {before !== undefined && (
-              <del>
-                <Written isCode>{shorten(before)}</Written>
-              </del>
-            )}
-            {before !== undefined && after !== undefined && ' → '}
-            {after !== undefined && (
-              <ins>
-                <Written isCode>{shorten(after)}</Written>
-              </ins>
-            )}
-          </li>
-        ))}
+      {(isWhole ? changes : changes.slice(0, atFirst)).map(sayingChange).map((change) => (
+        <ChangeLine
+          key={`${change.pointer} ${change.before === undefined} ${change.after === undefined}`}
+          {...change}
+        />
+      ))}
       {!isWhole && (
         <li>
           <button type="button" className="link" onClick={() => setIsWhole(true)}>

@@ -94,3 +94,11 @@ describe('the text of an event', () => {
     expect(text).toMatch(/\. <https:\/\/config\.example\.com\/console\/\|Show it in the console>$/);
   });
 });
+
+it.each(['😀', '👩‍🚀', '🇩🇪', '👍🏽'])('never cuts a long note inside %s', (emoji) => {
+  for (let length = 492; length <= 500; length++) {
+    const note = 'a'.repeat(length) + emoji.repeat(10);
+    const text = textOf({ type: 'request.rejected', request: { ...request, note } });
+    expect(text).toMatch(new RegExp(`“a+(${emoji})*…”$`, 'u'));
+  }
+});

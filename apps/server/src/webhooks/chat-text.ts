@@ -1,3 +1,4 @@
+import { truncate } from '@config-guardian/values';
 import type { ToldChange, WebhookEvent } from './webhook-message';
 
 /** What people call the things that an event names by their ids. */
@@ -26,16 +27,18 @@ export const asText = (written: string): string =>
     .replaceAll('>', '&gt;');
 
 const quoted = (written: string): string => `“${asText(written)}”`;
-const shortened = (note: string): string => (note.length > longestNote ? `${note.slice(0, longestNote)}…` : note);
 
 /** The text of a message that people read. */
 export function chatTextOf(event: WebhookEvent, names: ChatNames, link?: string): string {
   const note = event.request?.note;
-  const end = note ? `: ${quoted(shortened(note))}` : '.';
+  const end = note ? `: ${quoted(truncate(note, longestNote))}` : '.';
   return `${sentenceOf(event, names)}${end}${link === undefined ? '' : ` <${link}|Show it in the console>`}`;
 }
 
-function sentenceOf({ type, changes = [], request }: WebhookEvent, { actor, places }: ChatNames): string {
+function sentenceOf(
+  { type, changes = [], request, protection, secret }: WebhookEvent,
+  { actor, places }: ChatNames,
+): string {
   const who = actor === null ? 'Config Guardian' : asText(actor);
   const where = listed(places.map(asText));
   const what = `${quoted(request?.title ?? '')} in ${where}`;
@@ -57,6 +60,12 @@ function sentenceOf({ type, changes = [], request }: WebhookEvent, { actor, plac
       return `${what} could not be published`;
     case 'request.ended':
       return `${what} has ended${changes.length === 0 ? '' : `, which changed ${keys}`}`;
+    case 'protection.changed':
+      return `${who} set the protection of ${where}${protection ? `: ${describeProtection(protection)}` : ''}`;
+    case 'protection.lifted':
+      return `${who} lifted the protection of ${where}`;
+    case 'secret.rotated':
+      return `${who} rotated the secret \`${secret?.name ?? ''}\` in ${where}`;
     case 'project.api-key-regenerated':
       return `${who} replaced the API key of ${where}`;
     case 'webhook.disabled':
@@ -67,6 +76,11 @@ function sentenceOf({ type, changes = [], request }: WebhookEvent, { actor, plac
       return type satisfies never;
   }
 }
+
+const count = (number: number, noun: string): string => `${number} ${noun}${number === 1 ? '' : 's'}`;
+
+const describeProtection = ({ approvals, undoHours, emergency }: NonNullable<WebhookEvent['protection']>): string =>
+  `${count(approvals, 'approval')}, undo for ${count(undoHours, 'hour')}, emergency changes by ${emergency}`;
 
 function describe({ key, operation, version }: ToldChange): string {
   switch (operation) {

@@ -10,6 +10,8 @@ function pageOf({ type, projectId, webhookId, changes = [], request }: WebhookEv
   const project = `projects/${projectId}`;
   if (webhookId !== undefined) return `${project}/webhooks/${webhookId}`;
   if (type === 'project.api-key-regenerated') return `${project}/api-key`;
+  if (type.startsWith('protection.')) return `${project}/protection`;
+  if (type === 'secret.rotated') return `${project}/secrets`;
   const [only, other] = changes;
   return only && !other ? `projects/${only.projectId ?? projectId}/configs/${only.key}` : `${project}/changes`;
 }

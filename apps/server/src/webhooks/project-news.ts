@@ -28,6 +28,9 @@ const mostEntries = 50;
 /** The audited commands that are events, without their version. */
 const typesOfCommands: Readonly<Record<string, EventType>> = {
   'api-key.regenerate': 'project.api-key-regenerated',
+  'protection.set': 'protection.changed',
+  'protection.lift': 'protection.lifted',
+  'secret.put': 'secret.rotated',
   'webhook.disable': 'webhook.disabled',
   'webhook.test': 'webhook.test',
 };
@@ -53,10 +56,12 @@ const changedConfigs = `
     AND ($4 OR b.version IS NULL OR b.schema_id <> r.schema_id OR b.content IS DISTINCT FROM r.content)
   GROUP BY r.mod_index ORDER BY r.mod_index LIMIT ${mostEntries}`;
 
+/** The first value of a secret is not a rotation. */
 const audited = `
-  SELECT index, at, actor_id, split_part(command, '@', 1) AS command, subject_id
+  SELECT index, at, actor_id, split_part(command, '@', 1) AS command, subject_id, summary, version_after
   FROM audit_records WHERE project_id = $1 AND index > $2 AND index <= $3
     AND outcome = 'applied' AND split_part(command, '@', 1) = ANY ($4)
+    AND (subject_type <> 'secret' OR version_before IS NOT NULL)
   ORDER BY index LIMIT ${mostEntries}`;
 
 /** With what a request would change as long as it is not published. */
@@ -84,6 +89,8 @@ interface AuditedRow {
   readonly actor_id: string | null;
   readonly command: string;
   readonly subject_id: string;
+  readonly summary: string;
+  readonly version_after: number | null;
 }
 interface RequestRow extends ToldRequest {
   readonly index: string;
@@ -119,10 +126,11 @@ export async function newsOf(
     const about = { type: 'config.changed', index: Number(mod_index), at: at.toISOString() } as const;
     events.set(about.index, { ...about, actorId: actor_id, projectId, changes });
   }
-  for (const { index, at, actor_id, command, subject_id } of found) {
+  for (const row of found) {
+    const { index, at, actor_id, command } = row;
     const type = typesOfCommands[command] as EventType;
     const about = { type, index: Number(index), at: at.toISOString(), actorId: actor_id, projectId };
-    events.set(about.index, type.startsWith('webhook.') ? { ...about, webhookId: subject_id } : about);
+    events.set(about.index, { ...about, ...detailsOf(type, row) });
   }
   for (const row of requests) {
     const index = Number(row.index);
@@ -131,6 +139,17 @@ export async function newsOf(
   }
   const complete = [...events.values()].filter(({ index }) => index <= end);
   return { events: complete.sort((a, b) => a.index - b.index), upTo: end };
+}
+
+/** The audit summary is the only history of a protection. It is part of the hash chain, so its format is frozen. */
+const protectionSummary = /^protect project: (\d+) approvals, undo for (\d+) hours, emergencies by (\w+)$/;
+
+function detailsOf(type: EventType, row: AuditedRow): Pick<WebhookEvent, 'webhookId' | 'protection' | 'secret'> {
+  if (type.startsWith('webhook.')) return { webhookId: row.subject_id };
+  if (type === 'secret.rotated') return { secret: { name: row.subject_id, version: Number(row.version_after) } };
+  const [, approvals, undoHours, emergency] = protectionSummary.exec(row.summary) ?? [];
+  if (emergency === undefined) return {};
+  return { protection: { approvals: Number(approvals), undoHours: Number(undoHours), emergency } };
 }
 
 /** Whoever does not subscribe to requests is told only of the configs that were changed with it. */

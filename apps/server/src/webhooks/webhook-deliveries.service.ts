@@ -3,14 +3,17 @@ import type { Page, PageQuery } from '../common/http/page';
 import { decodeCursor, toPage } from '../common/http/page';
 import type { RequestContext } from '../common/http/request-context';
 import { reject } from '../common/problems/rejected';
+import { roleFinder } from '../configs/schema-audience.rules';
 import { ConsensusService } from '../consensus/consensus.service';
 import { redeliverWebhook } from './commands/redeliver-webhook.command';
 import { testWebhook } from './commands/test-webhook.command';
 import type { WebhookDeliveryEntity } from './webhook-delivery.entity';
 import { WebhookBodies } from './webhook-bodies';
 import { WebhookHistory } from './webhook-history';
+import type { WebhookEvent } from './webhook-message';
 import { WebhookMessageIds } from './webhook-message-ids';
 import { scopeOf } from './webhook-scope.rules';
+import { WebhookUrls } from './webhook-urls';
 import { deliveriesOf, isWaiting, pauseOf, requireWebhook, viewOf } from './webhook.rules';
 import type { WebhookDeliveryDto, WebhookMessageDto } from './webhooks.dto';
 
@@ -22,6 +25,7 @@ export class WebhookDeliveries {
     private readonly ids: WebhookMessageIds,
     private readonly history: WebhookHistory,
     private readonly bodies: WebhookBodies,
+    private readonly urls: WebhookUrls,
   ) {}
 
   list(projectId: string, webhookId: string, { limit, cursor }: PageQuery): Page<WebhookDeliveryDto> {
@@ -40,13 +44,19 @@ export class WebhookDeliveries {
   }
 
   /** With the request that is sent. */
-  async get(projectId: string, webhookId: string, deliveryId: string): Promise<WebhookMessageDto> {
+  async get(
+    projectId: string,
+    webhookId: string,
+    deliveryId: string,
+    context: RequestContext,
+  ): Promise<WebhookMessageDto> {
     this.consensus.requireUnderstood(testWebhook);
     const { state } = this.consensus;
     const webhook = requireWebhook(state, projectId, webhookId);
     const delivery = this.#find(webhookId, deliveryId);
     const event = (await this.history.at(scopeOf(state, webhook), delivery)) ?? reject('delivery-not-found');
-    return { ...this.#present(delivery), url: webhook.url, body: this.bodies.of(webhook, event) };
+    this.#requireVisible(event, context);
+    return { ...this.#present(delivery), url: this.urls.show(webhook), body: this.bodies.of(webhook, event) };
   }
 
   async test(projectId: string, webhookId: string, context: RequestContext): Promise<WebhookDeliveryDto> {
@@ -62,10 +72,20 @@ export class WebhookDeliveries {
   ): Promise<WebhookDeliveryDto> {
     this.consensus.requireUnderstood(redeliverWebhook);
     const { state } = this.consensus;
-    requireWebhook(state, projectId, webhookId);
-    const { index } = this.#find(webhookId, deliveryId);
+    const scope = scopeOf(state, requireWebhook(state, projectId, webhookId));
+    const { index, type } = this.#find(webhookId, deliveryId);
+    // The caller may have pointed the webhook at their own receiver since.
+    const event = scope.environmentIds.length > 0 ? await this.history.at(scope, { index, type }) : undefined;
+    if (event) this.#requireVisible(event, context);
     const { result } = await this.consensus.execute(redeliverWebhook, { projectId, webhookId, index }, context);
     return this.#present(result);
+  }
+
+  /** An admin of a project may have no role in one of its environments. */
+  #requireVisible({ projectId, changes = [] }: WebhookEvent, context: RequestContext): void {
+    const roleIn = roleFinder(this.consensus.state, context);
+    if ([projectId, ...changes.flatMap((change) => change.projectId ?? [])].some((id) => roleIn(id) === null))
+      reject('forbidden', 'This message is about an environment in which you have no role.');
   }
 
   #find(webhookId: string, deliveryId: string): WebhookDeliveryEntity {

@@ -29,6 +29,8 @@ export interface WebhookEvent {
   readonly webhookId?: string;
   readonly changes?: readonly ToldChange[];
   readonly request?: ToldRequest;
+  readonly protection?: { readonly approvals: number; readonly undoHours: number; readonly emergency: string };
+  readonly secret?: { readonly name: string; readonly version: number };
   /** The same entry of the log, for those who did not subscribe to this type. */
   readonly instead?: WebhookEvent;
 }
@@ -46,10 +48,10 @@ export function eventFor(
 
 /** The body of the message: the same bytes for each attempt. */
 export function bodyOf(event: WebhookEvent, link?: string): string {
-  const { type, at, projectId, index, actorId, webhookId, changes, request } = event;
+  const { type, at, projectId, index, actorId, webhookId, changes, request, protection, secret } = event;
   const data = { projectId, index, actor: actorId, ...(webhookId && { webhookId }), ...(changes && { changes }) };
   const about = request && { request: { ...request, ...(link !== undefined && { url: link }) } };
-  return JSON.stringify({ type, timestamp: at, data: { ...data, ...about } });
+  return JSON.stringify({ type, timestamp: at, data: { ...data, ...about, protection, secret } });
 }
 
 /**

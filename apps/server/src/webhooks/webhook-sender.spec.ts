@@ -1,6 +1,7 @@
 import type { PinoLogger } from 'nestjs-pino';
 import { setImmediate as turn } from 'node:timers/promises';
 import { aConsensus, aContext } from '../../../../test/support/consensus';
+import { secretsOf } from '../../../../test/support/machine-secrets';
 import { aMachineWithMembers } from '../../../../test/support/members';
 import type { MachineWithLog } from '../../../../test/support/state-machine';
 import { newestClusterVersion } from '../common/release';
@@ -16,6 +17,7 @@ import type { WebhookEvent } from './webhook-message';
 import { WebhookMessageIds } from './webhook-message-ids';
 import type { AttemptAnswer, WebhookRequests } from './webhook-requests';
 import { WebhookSender } from './webhook-sender';
+import { WebhookUrls } from './webhook-urls';
 import { deliveriesOf } from './webhook.rules';
 import { webhooksFeature } from './webhooks.feature';
 import { webhookSenders } from './webhooks.table';
@@ -50,7 +52,8 @@ function aSender(machine: MachineWithLog, answer: (url: string) => Promise<Attem
   const tasks = { register: () => undefined, wake: () => undefined } as unknown as LeaderTasks;
   const ids = new WebhookMessageIds(consensus);
   const bodies = new WebhookBodies(consensus, { publicUrl: null });
-  const sender = new WebhookSender(consensus, tasks, events, history, requests, ids, bodies, {} as PinoLogger);
+  const urls = new WebhookUrls(consensus, tasks, secretsOf(consensus, events).keyring);
+  const sender = new WebhookSender(consensus, tasks, events, history, requests, ids, bodies, urls, {} as PinoLogger);
   sender.onModuleInit();
   /** As many entries of the log, each of which changed a config. */
   const change = (count: number): void => {

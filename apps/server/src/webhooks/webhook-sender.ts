@@ -19,6 +19,7 @@ import { WebhookMessageIds } from './webhook-message-ids';
 import type { AttemptAnswer } from './webhook-requests';
 import { WebhookRequests } from './webhook-requests';
 import { scopeOf } from './webhook-scope.rules';
+import { WebhookUrls } from './webhook-urls';
 import { deliveryRequested, webhookRestored } from './webhook.events';
 import { deliveriesOf, pauseOf } from './webhook.rules';
 import { webhookDeliveries, webhookSenders, webhooks } from './webhooks.table';
@@ -52,6 +53,7 @@ export class WebhookSender implements LeaderTask, OnModuleInit {
     private readonly requests: WebhookRequests,
     private readonly ids: WebhookMessageIds,
     private readonly bodies: WebhookBodies,
+    private readonly urls: WebhookUrls,
     private readonly logger: PinoLogger,
   ) {}
 
@@ -130,6 +132,8 @@ export class WebhookSender implements LeaderTask, OnModuleInit {
     const { state, now } = this.consensus;
     const [webhook, sender] = [state.of(webhooks).get(webhookId), state.of(webhookSenders).get(webhookId)];
     if (!webhook || !sender) return { result: 'gone' };
+    const url = this.urls.decrypt(webhook);
+    if (url === undefined) return { result: 'secrets-key-missing' };
     const { secret, previousSecret, previousSecretUntil } = sender;
     const isBothSigning = previousSecret !== null && Date.parse(previousSecretUntil ?? '') > now;
     const body = this.bodies.of(webhook, event);
@@ -140,7 +144,7 @@ export class WebhookSender implements LeaderTask, OnModuleInit {
       now,
     );
     const begun = performance.now();
-    const answer = await this.requests.post(webhook.url, headers, body);
+    const answer = await this.requests.post(url, headers, body);
     const durationMs = Math.round(performance.now() - begun);
     const { result, pauseMs } = answer;
     this.attempts[isAccepted(result) ? 'accepted' : /^\d+$/.test(result) ? 'refused' : 'unanswered'] += 1;

@@ -1,5 +1,7 @@
+import type { Caller } from '../common/caller';
 import { reject } from '../common/problems/rejected';
 import type { ApplyContext } from '../consensus/command';
+import type { StateView } from '../consensus/state/state';
 import type { WritableState } from '../consensus/state/transaction';
 import { environmentsOf } from '../projects/environment.rules';
 import { roleOf } from '../roles/roles.permissions';
@@ -38,7 +40,7 @@ export function putLaterSettings(
 }
 
 /** Somebody may be an administrator of the project, and know nothing of what happens in production. */
-function requireAdminEverywhere(state: WritableState, { projectId }: WebhookRow, context: ApplyContext): void {
+export function requireAdminEverywhere(state: StateView, { projectId }: WebhookRow, context: Caller): void {
   if (requireActor(state, context).isAdmin) return;
   for (const environment of environmentsOf(state, projectId))
     if (roleOf(state, context, environment.projectId) !== 'admin')

@@ -8,11 +8,15 @@ import { webhookDeliveries, webhookSenders, webhooks } from './webhooks.table';
 
 /** What a webhook is told of that names no events. Receivers from before there were requests know no others. */
 export const usualEventTypes = ['config.changed', 'project.api-key-regenerated', 'webhook.disabled'] as const;
+/** Sent only by nodes that know cluster version 4. */
+export const securityEventTypes = ['protection.changed', 'protection.lifted', 'secret.rotated'] as const;
+
 /** The events that a webhook can subscribe to. `webhook.test` is sent only on request. */
 export const eventTypes = [
   ...usualEventTypes,
   ...(['request.opened', 'request.approved', 'request.rejected', 'request.published'] as const),
   ...(['request.failed', 'request.ended', 'config.emergency'] as const),
+  ...securityEventTypes,
 ] as const;
 export type EventType = (typeof eventTypes)[number] | 'webhook.test';
 

@@ -202,8 +202,9 @@ export class WebhooksController {
     @Param('projectId') projectId: string,
     @Param('webhookId') webhookId: string,
     @Param('deliveryId') deliveryId: string,
+    @Ctx() context: RequestContext,
   ) {
-    return this.deliveries.get(projectId, webhookId, deliveryId);
+    return this.deliveries.get(projectId, webhookId, deliveryId, context);
   }
 
   @Post(':webhookId/deliveries/:deliveryId/redeliver')

@@ -3,6 +3,7 @@ import { createPlainWebhook, createWebhook } from './commands/create-webhook.com
 import { deleteWebhook } from './commands/delete-webhook.command';
 import { deleteWebhookAtOnce } from './commands/delete-webhook-at-once.command';
 import { disableWebhook } from './commands/disable-webhook.command';
+import { encryptWebhookUrls } from './commands/encrypt-webhook-urls.command';
 import { noteWebhookPosition, noteWebhookProgress } from './commands/note-webhook-progress.command';
 import { redeliverWebhook } from './commands/redeliver-webhook.command';
 import { removeWebhook } from './commands/remove-webhook.command';
@@ -10,6 +11,7 @@ import { restoreWebhook } from './commands/restore-webhook.command';
 import { rotateWebhookSecret } from './commands/rotate-webhook-secret.command';
 import { testWebhook } from './commands/test-webhook.command';
 import { updatePlainWebhook, updateWebhook } from './commands/update-webhook.command';
+import { encryptedUrls } from './stored-url';
 import { hostOf } from './webhook.rules';
 import {
   deliveryOfWebhook,
@@ -37,7 +39,9 @@ export const webhooksFeature: Feature = {
     disableWebhook,
     noteWebhookPosition,
     noteWebhookProgress,
+    encryptWebhookUrls,
   ],
+  encrypted: [encryptedUrls],
   references: [webhookOfProject, senderOfWebhook, deliveryOfWebhook],
   subjects: {
     // The rest of its address may be secret.

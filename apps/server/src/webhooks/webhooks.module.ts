@@ -6,6 +6,7 @@ import { WebhookMessageIds } from './webhook-message-ids';
 import { WebhookRequests } from './webhook-requests';
 import { WebhookSender } from './webhook-sender';
 import { HostNames, WebhookTargets } from './webhook-targets';
+import { WebhookUrls } from './webhook-urls';
 import { WebhooksController } from './webhooks.controller';
 import { WebhooksService } from './webhooks.service';
 
@@ -21,6 +22,7 @@ import { WebhooksService } from './webhooks.service';
     WebhookSender,
     WebhooksService,
     WebhookTargets,
+    WebhookUrls,
   ],
   exports: [WebhookSender],
 })

@@ -9,6 +9,7 @@ import type { WebhookBodies } from './webhook-bodies';
 import type { WebhookHistory } from './webhook-history';
 import { WebhookMessageIds } from './webhook-message-ids';
 import type { WebhookTargets } from './webhook-targets';
+import type { WebhookUrls } from './webhook-urls';
 import { webhooksFeature } from './webhooks.feature';
 import { WebhooksService } from './webhooks.service';
 
@@ -25,6 +26,7 @@ it('a delivery that waits has no time of another attempt while the webhook is di
     { of: () => 'delivery' } as unknown as WebhookMessageIds,
     {} as WebhookHistory,
     {} as WebhookBodies,
+    {} as WebhookUrls,
   );
   const [at, asAdam] = [{ projectId: 'shop', webhookId: 'hook' }, { actor: 'adam' }];
   const about = { url: 'https://hooks.example.com/', description: null, secret: 'secret', events: ['config.changed'] };
@@ -40,9 +42,15 @@ it('a delivery that waits has no time of another attempt while the webhook is di
 
 describe('webhooks in a cluster with a member of an older release', () => {
   const { consensus } = aConsensus(aMachineWithMembers(webhooksFeature));
-  const webhooks = new WebhooksService(consensus, targets, { maxResponseBytes: 1_000_000 });
+  const webhooks = new WebhooksService(consensus, targets, {} as WebhookUrls, { maxResponseBytes: 1_000_000 });
   const ids = new WebhookMessageIds(consensus);
-  const deliveries = new WebhookDeliveries(consensus, ids, {} as WebhookHistory, {} as WebhookBodies);
+  const deliveries = new WebhookDeliveries(
+    consensus,
+    ids,
+    {} as WebhookHistory,
+    {} as WebhookBodies,
+    {} as WebhookUrls,
+  );
   const context = aContext({ actorId: 'adam' });
   const page = { limit: 10 };
 
@@ -56,7 +64,7 @@ describe('webhooks in a cluster with a member of an older release', () => {
     ['given another secret', () => webhooks.rotateSecret('shop', 'hook', context)],
     ['tested', () => deliveries.test('shop', 'hook', context)],
     ['asked for deliveries', () => deliveries.list('shop', 'hook', page)],
-    ['asked for one delivery', () => deliveries.get('shop', 'hook', 'delivery')],
+    ['asked for one delivery', () => deliveries.get('shop', 'hook', 'delivery', context)],
     ['made to send again', () => deliveries.redeliver('shop', 'hook', 'delivery', context)],
   ])('are not %s yet', async (_what, ask) => {
     await expect((async () => ask())()).rejects.toMatchObject({ code: 'cluster-upgrading' });

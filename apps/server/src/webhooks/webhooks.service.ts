@@ -18,10 +18,12 @@ import { restoreWebhook } from './commands/restore-webhook.command';
 import { rotateWebhookSecret } from './commands/rotate-webhook-secret.command';
 import { updateWebhook } from './commands/update-webhook.command';
 import { mintSecret } from './webhook-message';
+import { requireAdminEverywhere } from './webhook-settings.rules';
 import { WebhookTargets } from './webhook-targets';
+import { WebhookUrls } from './webhook-urls';
 import type { WebhookEntity } from './webhook.entity';
-import type { WebhookView } from './webhook.rules';
-import { requireWebhook, usualEventTypes, viewOf, webhookEtag } from './webhook.rules';
+import type { WebhookRow, WebhookView } from './webhook.rules';
+import { requireWebhook, securityEventTypes, usualEventTypes, viewOf, webhookEtag } from './webhook.rules';
 import type {
   CreatedWebhookDto,
   CreateWebhookDto,
@@ -36,6 +38,7 @@ export class WebhooksService {
   constructor(
     private readonly consensus: ConsensusService,
     private readonly targets: WebhookTargets,
+    private readonly urls: WebhookUrls,
     @Inject(ENVIRONMENT) private readonly environment: Pick<Environment, 'maxResponseBytes'>,
   ) {}
 
@@ -50,9 +53,9 @@ export class WebhooksService {
       : state.of(webhooks).list('byProject', [projectId], { after });
     const present = (webhook: WebhookEntity): WebhookView => {
       const deletion = deletionOf(webhook);
-      if (!deletion) return viewOf(state, webhook);
+      if (!deletion) return this.#view(webhook);
       const deletedByName = actorName(state, context, deletion.deletedBy, [projectId]);
-      return { ...viewOf(state, webhook), ...aboutDeletion(state, deletion, deletedByName) };
+      return { ...this.#view(webhook), ...aboutDeletion(state, deletion, deletedByName) };
     };
     return toPage(rows, { limit, maxBytes: this.environment.maxResponseBytes }, present, ({ id }) => [id]);
   }
@@ -60,18 +63,19 @@ export class WebhooksService {
   get(projectId: string, webhookId: string): WebhookView {
     this.consensus.requireUnderstood(createWebhook);
     const { state } = this.consensus;
-    return viewOf(state, requireWebhook(state, projectId, webhookId));
+    return this.#view(requireWebhook(state, projectId, webhookId));
   }
 
   async create(projectId: string, dto: CreateWebhookDto, context: RequestContext): Promise<CreatedWebhookDto> {
     this.consensus.requireUnderstood(createWebhook);
     const { events = usualEventTypes, description = null, format, includeEnvironments } = dto;
     const url = await this.#targetOf(dto.url, context);
-    const secret = mintSecret();
+    this.#requireSupported(events);
+    const [webhookId, secret] = [randomUUID(), mintSecret()];
     const payload = {
       projectId,
-      webhookId: randomUUID(),
-      url,
+      webhookId,
+      url: format === 'slack' ? this.urls.encrypt({ id: webhookId, url }) : url,
       events,
       description,
       secret,
@@ -79,7 +83,7 @@ export class WebhooksService {
       includeEnvironments,
     };
     const { result, repeated } = await this.consensus.execute(createWebhook, payload, context);
-    return { ...viewOf(this.consensus.state, result), ...(!repeated && { secret }) };
+    return { ...this.#view(result), ...(!repeated && { secret }) };
   }
 
   async update(
@@ -90,7 +94,8 @@ export class WebhooksService {
   ): Promise<WebhookView> {
     this.consensus.requireUnderstood(updateWebhook);
     const { events, description, enabled, format, includeEnvironments } = dto;
-    const url = dto.url === undefined ? undefined : await this.#targetOf(dto.url, context);
+    this.#requireSupported(events);
+    const url = await this.#changedUrl(projectId, webhookId, dto, context);
     const ifMatch = ifMatchOf(context, this.#etag(webhookId));
     const payload = { projectId, webhookId, url, events, description, enabled, ifMatch, format, includeEnvironments };
     const { result } = await this.#withEtagInRejection(
@@ -98,12 +103,12 @@ export class WebhooksService {
       context,
       this.consensus.execute(updateWebhook, payload, context),
     );
-    return viewOf(this.consensus.state, result);
+    return this.#view(result);
   }
 
   previewDeletion(projectId: string, webhookId: string): DeletionPreviewDto {
     const { state } = this.consensus;
-    const { url } = requireWebhook(state, projectId, webhookId);
+    const url = this.urls.show(requireWebhook(state, projectId, webhookId));
     const restorableUntil = restorableAfter(state, deleteWebhook, this.consensus.now);
     return { ...unusedPreview(url, restorableUntil), ...namedPlaceOf(state, projectId) };
   }
@@ -115,7 +120,7 @@ export class WebhooksService {
 
   async restore(projectId: string, webhookId: string, context: RequestContext): Promise<WebhookView> {
     const { result } = await this.consensus.execute(restoreWebhook, { projectId, webhookId }, context);
-    return viewOf(this.consensus.state, result);
+    return this.#view(result);
   }
 
   async rotateSecret(projectId: string, webhookId: string, context: RequestContext): Promise<RotatedWebhookSecretDto> {
@@ -124,7 +129,34 @@ export class WebhooksService {
     const write = this.consensus.execute(rotateWebhookSecret, payload, context);
     const { result, repeated } = await this.#withEtagInRejection(webhookId, context, write);
     const { webhook, previousSecretUntil } = result;
-    return { ...viewOf(this.consensus.state, webhook), previousSecretUntil, ...(!repeated && { secret }) };
+    return { ...this.#view(webhook), previousSecretUntil, ...(!repeated && { secret }) };
+  }
+
+  #view(webhook: WebhookRow): WebhookView {
+    return { ...viewOf(this.consensus.state, webhook), url: this.urls.show(webhook) };
+  }
+
+  /** A leader of an older release would skip these events permanently. */
+  #requireSupported(events: readonly string[] = []): void {
+    if (securityEventTypes.some((type) => events.includes(type))) this.consensus.requireUnderstood({ since: 4 });
+  }
+
+  /** The URL of an update, in the form to store. */
+  async #changedUrl(
+    projectId: string,
+    webhookId: string,
+    dto: UpdateWebhookDto,
+    context: RequestContext,
+  ): Promise<string | undefined> {
+    if (dto.url === undefined || this.consensus.findRepeated(context)) return dto.url;
+    const url = await this.targets.require(dto.url);
+    const { state } = this.consensus;
+    const webhook = requireWebhook(state, projectId, webhookId);
+    const { format, includeEnvironments } = viewOf(state, webhook);
+    // Redirecting the messages of environments needs the same roles as subscribing to them.
+    if (includeEnvironments && dto.includeEnvironments !== false && url !== this.urls.decrypt(webhook))
+      requireAdminEverywhere(state, webhook, context);
+    return (dto.format ?? format) === 'slack' ? this.urls.encrypt({ id: webhookId, url }) : url;
   }
 
   /** A repeated request was checked the first time: the host may have other addresses now. */

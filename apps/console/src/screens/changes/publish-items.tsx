@@ -1,3 +1,4 @@
+import { truncate } from '@config-guardian/values';
 import { Button, Checkbox, Stack } from '@mantine/core';
 import type { QueryKey } from '@tanstack/react-query';
 import { useQuery } from '@tanstack/react-query';
@@ -124,7 +125,7 @@ function Choice({
   const names = new Set(chosen.map(nameOf));
   const wanted = () => ({
     title: shortTitle(title),
-    note: note || title.slice(0, 500),
+    note: note || truncate(title, 500),
     items: items.filter((item) => names.has(nameOf(item))),
   });
   const changes = [...projectIds.map((id) => ['project', id]), ['activity'], ['found']];

@@ -1,10 +1,9 @@
 import { Checkbox } from '@mantine/core';
-import { shorten } from '@config-guardian/values';
 import { memo, useState } from 'react';
 import type { Compared } from '../../api/comparison';
 import { sayingSecrets } from '../../json/secret-references';
 import type { Project } from '../../shell/family';
-import { placeWithEntries } from '../../ui/change-list';
+import { placeWithEntries, shortenSides } from '../../ui/change-list';
 import { environmentOf } from '../../ui/environment';
 import { TextLink } from '../../ui/links';
 import { Written } from '../../ui/written-text';
@@ -66,7 +65,7 @@ export const ComparedConfig = memo(({ config, left, right, hasOwn, isChosen, onC
           </td>
         </tr>
       )}
-      {(isWhole ? values : values.slice(0, atFirst)).map((value) => (
+      {(isWhole ? values : values.slice(0, atFirst)).map(shortened).map((value) => (
         <tr key={value.pointer}>
           <th scope="row">
             <Written>{placeWithEntries(value)}</Written>
@@ -106,12 +105,17 @@ function Side({ side, hasOwn }: { side: Compared['left']; hasOwn: boolean }) {
   );
 }
 
-const Value = ({ text }: { text: SideBySide['left'] }) =>
-  text === undefined ? (
-    <span className="missing">no value</span>
-  ) : (
-    <Written isCode>{shorten(sayingSecrets(text), longest)}</Written>
+function shortened(value: SideBySide): SideBySide {
+  const [left, right] = shortenSides(
+    value.left && sayingSecrets(value.left),
+    value.right && sayingSecrets(value.right),
+    longest,
   );
+  return { ...value, left, right };
+}
+
+const Value = ({ text }: { text: SideBySide['left'] }) =>
+  text === undefined ? <span className="missing">no value</span> : <Written isCode>{text}</Written>;
 
 const Stays = ({ place }: { place: Project }) => (
   <span className="stays">

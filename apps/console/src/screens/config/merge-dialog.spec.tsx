@@ -33,6 +33,21 @@ describe('the dialog about a merge conflict', () => {
     expect(JSON.parse(applyMerge(theirs, outcome, takesMine))).toEqual({ port: 81, host: 'theirs', debug: true });
   });
 
+  it('shows where two long strings differ', () => {
+    const [base, mine, other] = ['{}', ...['mine', 'other'].map((end) => `{"url": "${'x'.repeat(500)}${end}"}`)].map(
+      placed,
+    ) as [Placed, Placed, Placed];
+    draw(
+      <MergeDialog
+        outcome={merge({ base, mine, theirs: other })}
+        version={7}
+        onClose={jest.fn()}
+        onDecided={jest.fn()}
+      />,
+    );
+    expect(screen.getByRole('dialog').textContent).toMatch(/Yours: .*xmine".*Version 7: .*xother"/);
+  });
+
   it('says what has changed in values that are too long to be compared by eye', () => {
     const hosts = Array.from({ length: 60 }, (_, n) => `host-${n}`);
     const [base, mine, other] = [hosts, hosts.with(40, 'mine'), hosts.with(50, 'other')].map((list) =>

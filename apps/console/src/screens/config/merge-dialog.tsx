@@ -1,11 +1,10 @@
-import { shorten } from '@config-guardian/values';
 import { Button, Group, Modal, Radio, Stack, Text } from '@mantine/core';
 import { useState } from 'react';
 import { changesBetween } from '../../json/json-changes';
 import type { Conflict, Merge } from '../../json/json-merge';
 import { parseJson } from '../../json/json-tree';
 import { sayingSecrets } from '../../json/secret-references';
-import { ChangeList, placeWithEntries } from '../../ui/change-list';
+import { ChangeList, placeWithEntries, shortenSides } from '../../ui/change-list';
 import { Written } from '../../ui/written-text';
 
 interface MergeDialogProps {
@@ -22,15 +21,19 @@ const longest = 300;
 interface SideProps extends Pick<Conflict, 'base'> {
   /** Undefined if it was removed. */
   readonly value: string | undefined;
+  /** The value that it is compared with. */
+  readonly other?: string | undefined;
 }
 
 /** A short value, or what has changed in a long one. */
-function Side({ base, value }: SideProps) {
+function Side({ base, value, other }: SideProps) {
   if (value === undefined) return 'removed';
   const text = sayingSecrets(value);
   const [before, after] = [base, value].map((json) => (json === undefined ? undefined : parseJson(json).root));
-  if (text.length > longest && before && after) return <ChangeList changes={changesBetween(before, after)} />;
-  return <Written isCode>{shorten(text, longest)}</Written>;
+  const isStructure = /^[[{]/.test(value);
+  if (text.length > longest && isStructure && before && after)
+    return <ChangeList changes={changesBetween(before, after)} />;
+  return <Written isCode>{shortenSides(text, other && sayingSecrets(other), longest)[0]}</Written>;
 }
 
 const isShort = (json: string): boolean => sayingSecrets(json).length <= longest;
@@ -72,7 +75,7 @@ export function MergeDialog({ outcome: { own, conflicts }, version, onClose, onD
                 value="mine"
                 label={
                   <>
-                    Yours: <Side base={conflict.base} value={conflict.mine} />
+                    Yours: <Side base={conflict.base} value={conflict.mine} other={conflict.theirs} />
                   </>
                 }
               />
@@ -80,7 +83,7 @@ export function MergeDialog({ outcome: { own, conflicts }, version, onClose, onD
                 value="theirs"
                 label={
                   <>
-                    Version {version}: <Side base={conflict.base} value={conflict.theirs} />
+                    Version {version}: <Side base={conflict.base} value={conflict.theirs} other={conflict.mine} />
                   </>
                 }
               />

@@ -1,3 +1,4 @@
+import { webhookLabel } from '@config-guardian/values';
 import { Modal } from '@mantine/core';
 import type { Shapes } from '../../api/client';
 import { api, dataOf } from '../../api/client';
@@ -13,12 +14,13 @@ interface ChangeWebhookProps {
 /** The secret stays the same, so nothing has to change at the receiver. */
 export function ChangeWebhook({ present, onClose }: ChangeWebhookProps) {
   const { projectId, id: webhookId, url, description, events, format, includeEnvironments } = present;
+  const maskedUrl = format === 'slack' ? webhookLabel(present) : undefined;
   const change = useChange(
     (input: WebhookInput, header) =>
       dataOf(
         api.PATCH('/v1/projects/{projectId}/webhooks/{webhookId}', {
           params: { path: { projectId, webhookId }, header },
-          body: { ...input, description: input.description || null },
+          body: { ...input, url: input.url || undefined, description: input.description || null },
         }),
       ),
     {
@@ -32,7 +34,14 @@ export function ChangeWebhook({ present, onClose }: ChangeWebhookProps) {
     <Modal opened onClose={onClose} title="Change the webhook" size="lg">
       <WebhookForm
         projectId={projectId}
-        first={{ url, description: description ?? '', events, format, includeEnvironments }}
+        maskedUrl={maskedUrl}
+        first={{
+          url: maskedUrl === undefined ? url : '',
+          description: description ?? '',
+          events,
+          format,
+          includeEnvironments,
+        }}
         label="Change"
         onSubmit={(input) => change.mutate(input)}
         isPending={change.isPending}

@@ -1,3 +1,4 @@
+import { webhookLabel } from '@config-guardian/values';
 import type { Shapes } from '../../api/client';
 import { api, dataOf } from '../../api/client';
 import { persistently } from '../../api/persistent-write';
@@ -7,8 +8,9 @@ export const deletedWebhook = ({
   id,
   projectId,
   url,
-}: Pick<Shapes['WebhookDto'], 'id' | 'projectId' | 'url'>): Deleted => ({
-  ...{ id, name: url, changes: [['project', projectId, 'webhooks']] },
+  format,
+}: Pick<Shapes['WebhookDto'], 'id' | 'projectId' | 'url' | 'format'>): Deleted => ({
+  ...{ id, name: webhookLabel({ url, format }), changes: [['project', projectId, 'webhooks']] },
   restore: () =>
     persistently((header) =>
       dataOf(

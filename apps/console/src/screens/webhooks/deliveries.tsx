@@ -17,10 +17,12 @@ type Delivery = Shapes['WebhookDeliveryDto'];
 interface DeliveriesProps {
   readonly projectId: string;
   readonly webhookId: string;
+  /** As it may be shown. */
+  readonly url: string;
 }
 
 /** What was sent, and how it ended. Each delivery opens. */
-export function Deliveries({ projectId, webhookId }: DeliveriesProps) {
+export function Deliveries({ projectId, webhookId, url }: DeliveriesProps) {
   const list = useInfiniteQuery({
     ...deliveries(projectId, webhookId),
     refetchInterval: ({ state }) =>
@@ -49,7 +51,7 @@ export function Deliveries({ projectId, webhookId }: DeliveriesProps) {
               </thead>
               <tbody>
                 {found.map((each) => (
-                  <Row key={each.id} projectId={projectId} webhookId={webhookId} found={each} />
+                  <Row key={each.id} projectId={projectId} webhookId={webhookId} url={url} found={each} />
                 ))}
               </tbody>
             </table>
@@ -61,7 +63,7 @@ export function Deliveries({ projectId, webhookId }: DeliveriesProps) {
   );
 }
 
-function Row({ projectId, webhookId, found }: DeliveriesProps & { readonly found: Delivery }) {
+function Row({ projectId, webhookId, url, found }: DeliveriesProps & { readonly found: Delivery }) {
   const [isOpen, details] = useDisclosure();
   const route = '/v1/projects/{projectId}/webhooks/{webhookId}/deliveries/{deliveryId}/redeliver';
   const again = useChange(
@@ -96,7 +98,7 @@ function Row({ projectId, webhookId, found }: DeliveriesProps & { readonly found
       {isOpen && (
         <tr className="detail">
           <td colSpan={5}>
-            <Message projectId={projectId} webhookId={webhookId} found={found} />
+            <Message projectId={projectId} webhookId={webhookId} url={url} found={found} />
           </td>
         </tr>
       )}
@@ -133,12 +135,12 @@ const Result = ({ lastResult }: Pick<Delivery, 'lastResult'>) =>
 const lasting = (ms: number): string => (ms < 1_000 ? `${ms} ms` : `${(ms / 1_000).toFixed(1)} s`);
 
 /** What is sent, and how the last attempt went. */
-function Message({ projectId, webhookId, found }: DeliveriesProps & { readonly found: Delivery }) {
+function Message({ projectId, webhookId, url, found }: DeliveriesProps & { readonly found: Delivery }) {
   const { id, lastAttemptAt, lastResult, lastDurationMs } = found;
   const answer = useQuery(delivery(projectId, webhookId, id));
   return (
     <Awaited answer={answer} height={120}>
-      {({ url, body }) => (
+      {({ body }) => (
         <dl className="facts">
           <dt>Request</dt>
           <dd>

@@ -12,6 +12,9 @@ export const events: Readonly<Record<EventType, string>> = {
   'request.published': 'A request is published',
   'request.failed': 'A request cannot be published at its time',
   'request.ended': 'The values of a request end',
+  'protection.changed': 'The protection is set or changed',
+  'protection.lifted': 'The protection is lifted',
+  'secret.rotated': 'A secret is rotated',
   'project.api-key-regenerated': 'The API key is replaced',
   'webhook.disabled': 'A webhook is switched off because it fails',
 };

@@ -23,6 +23,8 @@ interface WebhookFormProps {
   readonly projectId: string;
   /** The initial values of the fields. */
   readonly first: WebhookInput;
+  /** Set if the current URL is hidden. The field may then stay empty. */
+  readonly maskedUrl?: string | undefined;
   /** The text of the button. */
   readonly label: string;
   readonly onSubmit: (input: WebhookInput) => void;
@@ -31,7 +33,7 @@ interface WebhookFormProps {
 }
 
 /** The fields of a webhook: its address, its description, whom it writes to, and what it reports. */
-export function WebhookForm({ projectId, first, label, onSubmit, isPending, error }: WebhookFormProps) {
+export function WebhookForm({ projectId, first, maskedUrl, label, onSubmit, isPending, error }: WebhookFormProps) {
   const [url, setUrl] = useState(first.url);
   const [description, setDescription] = useState(first.description);
   const [events, setEvents] = useState<string[]>(first.events);
@@ -48,8 +50,9 @@ export function WebhookForm({ projectId, first, label, onSubmit, isPending, erro
         <TextInput
           label="Address"
           type="url"
-          placeholder="https://example.com/hooks/config"
-          required
+          description={maskedUrl && 'Hidden, because it is a credential. Leave it empty to keep it.'}
+          placeholder={maskedUrl ?? 'https://example.com/hooks/config'}
+          required={maskedUrl === undefined}
           withAsterisk={false}
           data-autofocus
           value={url}

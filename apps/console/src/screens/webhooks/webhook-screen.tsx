@@ -1,3 +1,4 @@
+import { webhookLabel } from '@config-guardian/values';
 import { Button, Modal } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
@@ -43,7 +44,8 @@ export function WebhookScreen() {
 }
 
 function OneWebhook({ projectId, found }: { projectId: string; found: Shapes['WebhookDto'] }) {
-  const { id: webhookId, url, description, events, enabled, failingSince, includeEnvironments } = found;
+  const { id: webhookId, description, events, enabled, failingSince, includeEnvironments } = found;
+  const url = webhookLabel(found);
   const [isChanging, changing] = useDisclosure();
   const [isDeleting, deleting] = useDisclosure();
   const navigate = useNavigate();
@@ -130,7 +132,7 @@ function OneWebhook({ projectId, found }: { projectId: string; found: Shapes['We
         </>
       }
     >
-      <Deliveries projectId={projectId} webhookId={webhookId} />
+      <Deliveries projectId={projectId} webhookId={webhookId} url={url} />
       {isDeleting && (
         <DeletionDialog
           kind="other"

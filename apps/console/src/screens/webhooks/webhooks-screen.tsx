@@ -1,3 +1,4 @@
+import { webhookLabel } from '@config-guardian/values';
 import { Button } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { useQuery } from '@tanstack/react-query';
@@ -57,7 +58,7 @@ export function WebhooksScreen() {
                         params={{ projectId, webhookId: webhook.id }}
                         fw={600}
                       >
-                        <Written isCode>{webhook.url}</Written>
+                        <Written isCode>{webhookLabel(webhook)}</Written>
                       </TextLink>
                       {webhook.description && (
                         <div className="aside">

@@ -1,0 +1,22 @@
+/** @jest-environment ./apps/console/test/browser.cjs */
+import { screen } from '@testing-library/react';
+import { draw } from '../../test/draw';
+import { ChangeList, toFirstChanges } from './change-list';
+
+const filler = 'x'.repeat(500);
+const sides = (): readonly unknown[] => ['del', 'ins'].map((tag) => document.querySelector(tag)?.textContent);
+
+describe('long values in a list of changes', () => {
+  it('show where they differ, and are shown in full on request', async () => {
+    const [before, after] = [`"${filler}internal"`, `"${filler}example"`];
+    const { user } = draw(<ChangeList changes={[{ pointer: '/url', before, after }]} />);
+    expect(sides()).toEqual([expect.stringMatching(/…x+internal"$/), expect.stringMatching(/…x+example"$/)]);
+    await user.click(screen.getByRole('button', { name: 'Show in full' }));
+    expect(sides()).toEqual([before, after]);
+  });
+
+  it('do not look the same when the server has omitted both', () => {
+    draw(<ChangeList changes={toFirstChanges([{ pointer: '/url', kind: 'changed', isCut: true }])} />);
+    expect(sides()).toEqual(['(a long value)', '(another long value)']);
+  });
+});

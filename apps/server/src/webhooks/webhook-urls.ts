@@ -1,0 +1,71 @@
+import { Injectable } from '@nestjs/common';
+import type { OnModuleInit } from '@nestjs/common';
+import { kidOf } from '../common/sealing';
+import { ConsensusService } from '../consensus/consensus.service';
+import type { LeaderTask } from '../consensus/leader-tasks';
+import { LeaderTasks } from '../consensus/leader-tasks';
+import { Keyring } from '../encryption/keyring';
+import type { EncryptedUrl } from './commands/encrypt-webhook-urls.command';
+import { encryptWebhookUrls } from './commands/encrypt-webhook-urls.command';
+import type { StoredUrl } from './stored-url';
+import { ciphertextOf, purposeOf, withFragment } from './stored-url';
+import { webhooks } from './webhooks.table';
+
+const batchSize = 50;
+
+/**
+ * Encrypts the URLs of chat webhooks, which are their credentials. On the leader it also encrypts those that were stored as plain
+ * text or with an older key.
+ */
+@Injectable()
+export class WebhookUrls implements LeaderTask, OnModuleInit {
+  readonly name = 'encrypt the URLs of chat webhooks';
+
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly tasks: LeaderTasks,
+    private readonly keyring: Keyring,
+  ) {}
+
+  onModuleInit(): void {
+    this.tasks.register(this);
+  }
+
+  /** Older nodes would take an encrypted URL for a plain one. */
+  get #isSupported(): boolean {
+    return this.consensus.state.clusterVersion >= (encryptWebhookUrls.since ?? 1);
+  }
+
+  /** The form to store. Stays plain text while there is no key that all nodes can decrypt; the leader encrypts it later. */
+  encrypt({ id, url }: StoredUrl): string {
+    const sealed = this.#isSupported ? this.keyring.tryEncrypt(url, purposeOf(id)) : undefined;
+    return sealed === undefined ? url : withFragment(url, sealed);
+  }
+
+  /** Undefined if this node lacks the key. */
+  decrypt(stored: StoredUrl): string | undefined {
+    const ciphertext = ciphertextOf(stored);
+    return ciphertext ? this.keyring.decrypt(ciphertext.sealed, ciphertext.purpose) : stored.url;
+  }
+
+  /** For responses. The placeholder for a missing key has a fragment, so a client that sends it back cannot overwrite the URL. */
+  show(stored: StoredUrl): string {
+    return this.decrypt(stored) ?? withFragment(stored.url, 'encrypted');
+  }
+
+  async perform(): Promise<void> {
+    const target = this.keyring.rotationTarget;
+    if (target === undefined || !this.#isSupported) return;
+    const items: EncryptedUrl[] = [];
+    for (const webhook of this.consensus.state.withDeleted(webhooks).all()) {
+      const ciphertext = ciphertextOf(webhook);
+      const isOutdated = ciphertext ? kidOf(ciphertext.sealed) !== target : webhook.format === 'slack';
+      const url = isOutdated ? this.decrypt(webhook) : undefined;
+      if (url === undefined) continue;
+      const { id: webhookId, modIndex } = webhook;
+      items.push({ webhookId, modIndex, url: this.encrypt({ id: webhookId, url }) });
+      if (items.length === batchSize) break;
+    }
+    if (items.length > 0) await this.consensus.executeAsSystem(encryptWebhookUrls, { items });
+  }
+}
