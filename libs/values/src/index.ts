@@ -24,10 +24,21 @@ export { secretNamed, secretPlaces } from './json/secret-references';
 export type { SecretPlace } from './json/secret-references';
 export { shortenPair, truncate } from './text/excerpts';
 export { describeNotUtf8 } from './text/not-utf8';
-export { longestPart, shorten } from './text/shorten';
+export { longestPart, shorten, sliceWhole } from './text/shorten';
 export { describeOuterWhitespace } from './text/outer-whitespace';
 export { specialSpaceInName, specialSpaceInValue } from './text/special-spaces';
 export { webhookLabel } from './text/webhook-label';
+export {
+  dayMs,
+  instantsOf,
+  isRepeated,
+  nearestInstant,
+  offsetsOfZone,
+  offsetText,
+  parseWallClock,
+  wallClockText,
+} from './time/wall-clock';
+export type { OffsetAt } from './time/wall-clock';
 export { alignItems } from './diff/item-alignment';
 export { diffJson } from './diff/json-diff';
 export type { Change, JsonDiff, PatchOperation } from './diff/json-patch';

@@ -72,7 +72,7 @@ describe('reading', () => {
     expect(await shell.cg('get', 'app', '--as-of', '9w')).toMatchObject({ code: 2, err: like(/no config app at 20/) });
     expect(await shell.cg('list', '--as-of', 'soon')).toMatchObject({
       code: 2,
-      err: like(/--as-of "soon" is no time/),
+      err: like(/--as-of "soon" is not a valid time/),
     });
   });
 

@@ -213,7 +213,10 @@ describe('a time', () => {
     ]);
     const elsewhere = await ada.with({ TZ: 'UTC' }, '', 'requests');
     expect(elsewhere.out).toContain('Tue 2030-12-24 18:00 Asia/Tokyo (Tue 2030-12-24 09:00 here)');
-    expect(await ada.cg('set', 'web#/port', '2', '--at', 'soon')).toMatchObject({ code: 2, err: like(/is no time/) });
+    expect(await ada.cg('set', 'web#/port', '2', '--at', 'soon')).toMatchObject({
+      code: 2,
+      err: like(/is not a valid time/),
+    });
     const both = await ada.cg('set', 'web#/port', '2', '--until', '+2h', '--emergency', 'why');
     expect(both).toMatchObject({ code: 2, err: like(/cannot be used with option '--until/) });
   });

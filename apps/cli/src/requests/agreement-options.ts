@@ -1,7 +1,8 @@
 import type { Command } from 'commander';
 import { Option } from 'commander';
 import { noteOption } from '../command-line/command';
-import { momentFrom, zoneOfMachine } from './moment';
+import { localZone } from '../time-zones/local-zone';
+import { momentFrom } from './moment';
 
 /** Why something is changed, and how others agree to it, as the options of a command say. */
 export interface Agreement {
@@ -17,7 +18,7 @@ export function takesAgreement(command: Command): Command {
   const heading = 'In protected projects, and for later:';
   const waiting = [
     new Option('--request', 'change nothing: leave a request, which others approve'),
-    new Option('--at <time>', 'leave a request that is published then: 2026-12-24T18:00, "tomorrow 9:00", +2h'),
+    new Option('--at <time>', 'leave a request that is published then: 2026-12-24T18:00, "monday 9:00", +2h'),
     new Option('--until <time>', 'leave a request whose values end then: what was before comes back'),
   ];
   const urgent = new Option('--emergency <why>', 'change it now without approval; everybody sees why').conflicts(
@@ -46,7 +47,7 @@ export function timesIn(given: Agreement): Times | undefined {
   const now = new Date();
   const publishAt = at === undefined ? undefined : momentFrom(at, { option: '--at', now, start: now });
   const end = until === undefined ? undefined : momentFrom(until, { option: '--until', now, start: publishAt ?? now });
-  const timeZone = publishAt || end ? zoneOfMachine() : undefined;
+  const timeZone = publishAt || end ? localZone()?.name : undefined;
   return {
     ...(publishAt && { publishAt: publishAt.toISOString() }),
     ...(end && { until: end.toISOString() }),

@@ -8,3 +8,7 @@ export function shorten(text: string, longest = longestPart): string {
   const splitsCharacter = lastUnit >= 0xd800 && lastUnit < 0xdc00;
   return `${text.slice(0, splitsCharacter ? longest - 2 : longest - 1)}…`;
 }
+
+/** Like `slice`, but drops the half of a surrogate pair at either end, which is not valid Unicode. */
+export const sliceWhole = (text: string, start: number, end: number): string =>
+  text.slice(start, end).replace(/^\p{Cs}|\p{Cs}$/gu, '');

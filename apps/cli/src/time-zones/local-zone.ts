@@ -1,0 +1,57 @@
+import { realpathSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { dayMs, offsetsOfZone } from '@config-guardian/values';
+import type { OffsetAt } from '@config-guardian/values';
+import { parsePosixRule } from './posix-rule';
+import { readZoneFile } from './zone-file';
+
+export interface TimeZone {
+  /** The IANA name. A POSIX rule or a copied zone file has none. */
+  readonly name?: string;
+  readonly offsetAt: OffsetAt;
+}
+
+export const utc: TimeZone = { name: 'UTC', offsetAt: () => 0 };
+
+export function namedZone(name: string): TimeZone | undefined {
+  const offsetAt = offsetsOfZone(name);
+  return offsetAt && { name, offsetAt };
+}
+
+/**
+ * The machine's time zone, with `TZ` read as the C library reads it. `Date` cannot be used: for a path it ignores daylight
+ * saving time, and for most POSIX rules it uses UTC. Undefined if `TZ` is not a time zone.
+ */
+export function localZone({ TZ, TZDIR }: NodeJS.ProcessEnv = process.env): TimeZone | undefined {
+  const setting = TZ?.replace(/^:/, '');
+  if (setting === undefined) return zoneInFile('/etc/localtime') ?? canonicalZone(runtimeZoneName()) ?? utc;
+  if (setting === '') return utc;
+  // Node 24 accepts `+03:00` as a name, but Node 20 and the C library do not.
+  const named = /^[A-Za-z]/.test(setting) ? canonicalZone(setting) : undefined;
+  if (named) return named;
+  const offsetAt = parsePosixRule(setting);
+  return offsetAt ? { offsetAt } : zoneInFile(resolve(TZDIR || '/usr/share/zoneinfo', setting));
+}
+
+function canonicalZone(given: string | undefined): TimeZone | undefined {
+  const timeZone = given?.replace(/^(?:posix|right)\//, '');
+  if (timeZone === undefined || !offsetsOfZone(timeZone)) return undefined;
+  return namedZone(new Intl.DateTimeFormat('en', { timeZone }).resolvedOptions().timeZone);
+}
+
+/** Undefined where Node has no name for the zone, although the type says otherwise. */
+const runtimeZoneName = (): string | undefined => new Intl.DateTimeFormat().resolvedOptions().timeZone;
+
+/**
+ * A name is used only if it matches the file's content: mounting `/etc/localtime` into a container replaces the content of
+ * the file that the link points to, usually `Etc/UTC`.
+ */
+function zoneInFile(path: string): TimeZone | undefined {
+  const offsetAt = readZoneFile(path);
+  if (!offsetAt) return undefined;
+  const comingYear = Array.from({ length: 53 }, (_, week) => Date.now() + week * 7 * dayMs);
+  const matching = [/\/zoneinfo[^/]*\/(.+)$/.exec(realpathSync(path))?.[1], runtimeZoneName()]
+    .map(canonicalZone)
+    .find((zone) => zone && comingYear.every((instant) => zone.offsetAt(instant) === offsetAt(instant)));
+  return matching ?? { offsetAt };
+}
