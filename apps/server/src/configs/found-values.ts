@@ -1,4 +1,4 @@
-import { appendToken, isJsonArray, isJsonObject, jsonText, parseStored } from '@config-guardian/values';
+import { appendToken, isJsonArray, isJsonObject, jsonText, parseStored, sliceWhole } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 
 /** A value in which a search has found something, as people read it. */
@@ -54,5 +54,5 @@ function excerpt(text: string, words: readonly string[]): string {
   const at = Math.min(...words.map((word) => lower.indexOf(word)).filter((place) => place >= 0), text.length);
   const start = at === text.length ? 0 : Math.max(0, at - before);
   const end = start + longestText;
-  return `${start > 0 ? '…' : ''}${text.slice(start, end).toWellFormed()}${end < text.length ? '…' : ''}`;
+  return `${start > 0 ? '…' : ''}${sliceWhole(text, start, end)}${end < text.length ? '…' : ''}`;
 }

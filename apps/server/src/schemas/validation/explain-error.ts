@@ -1,5 +1,5 @@
 /// <reference lib="es2024.string" />
-import { appendToken, isJsonArray, isJsonObject, member } from '@config-guardian/values';
+import { appendToken, isJsonArray, isJsonObject, member, sliceWhole } from '@config-guardian/values';
 import type { JsonObject, JsonValue } from '@config-guardian/values';
 import { shortenError } from '../../common/problems/input-errors';
 import { numberText } from './exact-numbers';
@@ -182,5 +182,5 @@ function show(value: JsonValue): string {
 const showLimit = (limit: JsonValue): string => (typeof limit === 'string' ? shorten(limit) : show(limit));
 
 function shorten(text: string): string {
-  return text.length > shownLength ? `${text.slice(0, shownLength).toWellFormed()}...` : text;
+  return text.length > shownLength ? `${sliceWhole(text, 0, shownLength)}...` : text;
 }

@@ -63,6 +63,29 @@ describe('SchemaValidator.inspect', () => {
     expect((await patient.validate(bundle(chain), 'one')).errors).toMatchObject([{ pointer: '', keyword: 'type' }]);
   });
 
+  it('keeps a resource in the dynamic scope when a chain of references only passes through it', async () => {
+    const schema = bundle({
+      $id: 'https://example.com/ports',
+      $ref: 'integers#/$defs/list',
+      $defs: {
+        integers: {
+          $id: 'integers',
+          $defs: { list: { $ref: 'list' }, item: { $dynamicAnchor: 'item', type: 'integer' } },
+        },
+        list: { $id: 'list', items: { $dynamicRef: '#item' }, $defs: { item: { $dynamicAnchor: 'item' } } },
+      },
+    });
+    expect((await patient.validate(schema, [80])).valid).toBe(true);
+    expect((await patient.validate(schema, ['http'])).errors).toMatchObject([{ pointer: '/0', keyword: 'type' }]);
+  });
+
+  it('does not cut a value in an error message inside a character', async () => {
+    for (const value of ['😀'.repeat(200), `a${'😀'.repeat(200)}`]) {
+      const { errors } = await patient.validate(bundle({ const: 1 }), value);
+      expect(errors[0]?.message).toMatch(/😀\.{3}$/u);
+    }
+  });
+
   it('tells how many schemas may apply to one value, one within the other', async () => {
     const chain = (length: number) => chainOf(length, ($ref) => ({ minimum: 1, allOf: [{ $ref }] }));
     expect(await patient.inspect(chain(1_400), none)).toMatchObject({ draft: '2020-12' });

@@ -49,8 +49,11 @@ export function endOfReferences(node: SchemaNode): SchemaNode {
 
 const nextOf = (node: SchemaNode): SchemaNode | undefined => ends.get(node) ?? onlyTargetOf(node);
 
-function onlyTargetOf({ keywords, references, dynamicAnchor }: SchemaNode): SchemaNode | undefined {
+function onlyTargetOf({ keywords, references, dynamicAnchor, resource }: SchemaNode): SchemaNode | undefined {
   const [reference] = references;
   const refers = keywords.length === 0 && references.length === 1 && dynamicAnchor === undefined;
-  return refers && reference?.keyword === '$ref' ? reference.target : undefined;
+  if (!refers || reference?.keyword !== '$ref') return undefined;
+  // Passing through a resource adds its dynamic anchors to the dynamic scope, so the step that leaves it must stay.
+  const affectsScope = resource.dynamicAnchors.size > 0 || resource.isRecursiveAnchor;
+  return affectsScope && reference.target?.resource !== resource ? undefined : reference.target;
 }
