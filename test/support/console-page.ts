@@ -47,8 +47,12 @@ export class ConsoleUser {
     return user;
   }
 
-  static async with(browser: Browser, url: string, options: { readonly width?: number } = {}): Promise<ConsoleUser> {
-    const context = await browser.newContext({ viewport: { width: options.width ?? 1280, height: 900 } });
+  static async with(
+    browser: Browser,
+    url: string,
+    { width = 1280, ...options }: { readonly width?: number; readonly timezoneId?: string } = {},
+  ): Promise<ConsoleUser> {
+    const context = await browser.newContext({ viewport: { width, height: 900 }, ...options });
     context.setDefaultTimeout(patienceMs);
     return new ConsoleUser(url, context, await context.newPage());
   }

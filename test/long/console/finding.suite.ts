@@ -276,10 +276,10 @@ describeConsole('finding one’s way in the console', () => {
     await page.getByText('Nothing matches').waitFor();
     await page.getByLabel('Who').fill(world.admin.email);
     await record.waitFor();
-    await page.getByLabel('From').fill('2099-01-31T22:30');
+    await page.getByLabel('From', { exact: true }).fill('2099-01-31T22:30');
     await page.getByText('Nothing matches').waitFor();
     await page.waitForURL('**from=2099-01-31T22**');
-    await page.getByLabel('From').fill('');
+    await page.getByLabel('From', { exact: true }).fill('');
     await record.getByRole('button', { name: 'Show the values' }).click();
     await page.getByText('the whole value new: {"port":8080}').waitFor();
     await record.getByRole('link', { name: key }).click();

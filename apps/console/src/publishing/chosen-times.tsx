@@ -1,6 +1,7 @@
-import { Group, TextInput } from '@mantine/core';
+import { Group } from '@mantine/core';
+import { DateTimeInput } from '../ui/date-time-input';
+import { fieldError, fromField, toField } from '../ui/local-time';
 import { ownTimeZone } from '../ui/moment';
-import { shownInstead } from './left-out-time';
 
 /** As the fields of a browser have them: by the clock of the user, without a time zone. */
 export interface Times {
@@ -10,35 +11,39 @@ export interface Times {
 
 export const noTimes: Times = { publishAt: '', until: '' };
 
-const momentIn = (text: string): string | null => (text === '' ? null : new Date(text).toISOString());
+const labels = { publishAt: 'Publish at', until: 'Take back at' } as const;
 
-/** A moment as a field has it. */
-export function toField(time: string | null): string {
-  if (time === null) return '';
-  const moment = new Date(time);
-  return new Date(moment.getTime() - moment.getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
+/** The times of a change request that is being edited. */
+type SavedTimes = Readonly<Record<keyof Times | 'timeZone', string | null>>;
+
+const nothingSaved: SavedTimes = { publishAt: null, until: null, timeZone: null };
+
+/**
+ * The fields of a change request. An untouched time is kept exactly, because a field has no seconds and cannot express
+ * the second occurrence of a repeated hour.
+ */
+export function toRequest(times: Times, saved = nothingSaved): SavedTimes {
+  const isUntouched = (name: keyof Times): boolean => times[name] === toField(saved[name]);
+  const timeOf = (name: keyof Times): string | null =>
+    isUntouched(name) ? saved[name] : (fromField(times[name]) ?? null);
+  const [publishAt, until] = [timeOf('publishAt'), timeOf('until')];
+  if (isUntouched('publishAt') && isUntouched('until')) return { publishAt, until, timeZone: saved.timeZone };
+  return { publishAt, until, timeZone: (publishAt ?? until) === null ? null : ownTimeZone() };
 }
 
-/** The members of a request, with the time zone in which they are meant. */
-export function toRequest({ publishAt, until }: Times) {
-  const isTimed = publishAt !== '' || until !== '';
-  return { publishAt: momentIn(publishAt), until: momentIn(until), timeZone: isTimed ? ownTimeZone() : null };
-}
-
-/** Why these times make no sense. */
-export function mistakeIn({ publishAt, until }: Times, now = Date.now()): string | undefined {
-  const [start, end] = [publishAt, until].map((text) => (text === '' ? undefined : Date.parse(text)));
-  if (start !== undefined && start <= now) return 'It can begin only in the future';
-  if (end !== undefined && end <= (start ?? now)) return 'It has to end after it begins';
-  for (const text of [publishAt, until]) {
-    const other = text === '' ? undefined : shownInstead(text);
-    if (other !== undefined) return `On that day clocks go forward, and there is no ${text.slice(11)}: choose ${other}`;
-  }
-  return undefined;
+/** Why these times cannot be submitted. */
+export function mistakeIn(times: Times, saved = nothingSaved, now = Date.now()): string | undefined {
+  for (const name of ['publishAt', 'until'] as const)
+    if (fieldError(times[name]) !== undefined) return `Correct or clear “${labels[name]}”`;
+  const { publishAt, until } = toRequest(times, saved);
+  const start = publishAt === null ? now : Date.parse(publishAt);
+  if (publishAt !== null && start <= now) return 'It can begin only in the future';
+  return until !== null && Date.parse(until) <= start ? 'It has to end after it begins' : undefined;
 }
 
 interface ChosenTimesProps {
   readonly times: Times;
+  readonly saved?: SavedTimes;
   readonly onChange: (times: Times) => void;
   /** The field that the user asked for. */
   readonly first?: keyof Times;
@@ -46,25 +51,25 @@ interface ChosenTimesProps {
 }
 
 /** When a change is published, and when it is taken back. */
-export const ChosenTimes = ({ times, onChange, first, needsApproval }: ChosenTimesProps) => (
+export const ChosenTimes = ({ times, saved, onChange, first, needsApproval }: ChosenTimesProps) => (
   <Group align="flex-start">
-    <TextInput
-      type="datetime-local"
-      label="Publish at"
+    <DateTimeInput
+      label={labels.publishAt}
+      instant={saved?.publishAt}
       description={needsApproval ? 'Empty: when it is approved' : 'Empty: now'}
       className="grows"
       autoFocus={first === 'publishAt'}
       value={times.publishAt}
-      onChange={(event) => onChange({ ...times, publishAt: event.currentTarget.value })}
+      onChange={(publishAt) => onChange({ ...times, publishAt })}
     />
-    <TextInput
-      type="datetime-local"
-      label="Take back at"
+    <DateTimeInput
+      label={labels.until}
+      instant={saved?.until}
       description="Empty: it stays"
       className="grows"
       autoFocus={first === 'until'}
       value={times.until}
-      onChange={(event) => onChange({ ...times, until: event.currentTarget.value })}
+      onChange={(until) => onChange({ ...times, until })}
     />
   </Group>
 );

@@ -1,7 +1,15 @@
+import { isRepeated, offsetsOfZone, offsetText } from '@config-guardian/values';
+import { localOffsetAt } from './local-time';
+
 const exactly = { dateStyle: 'medium', timeStyle: 'short' } as const;
 
-const inZone = (time: string, timeZone?: string): string =>
-  new Intl.DateTimeFormat(undefined, { ...exactly, ...(timeZone && { timeZone }) }).format(new Date(time));
+/** Adds the offset to a time that the clocks repeat. */
+function inZone(time: string, timeZone?: string): string {
+  const epochMs = Date.parse(time);
+  const text = new Intl.DateTimeFormat(undefined, { ...exactly, ...(timeZone && { timeZone }) }).format(epochMs);
+  const offsetAt = (timeZone === undefined ? undefined : offsetsOfZone(timeZone)) ?? localOffsetAt;
+  return isRepeated(epochMs, offsetAt) ? `${text} (UTC${offsetText(offsetAt(epochMs))})` : text;
+}
 
 export const ownTimeZone = (): string => new Intl.DateTimeFormat().resolvedOptions().timeZone;
 

@@ -5,6 +5,8 @@ import { useNavigate } from '@tanstack/react-router';
 import type { HTMLInputTypeAttribute } from 'react';
 import { useEffect, useId, useState } from 'react';
 import { configs, everyMember, project, projects, users } from '../../api/queries';
+import { DateTimeInput } from '../../ui/date-time-input';
+import { fieldError } from '../../ui/local-time';
 import type { AuditSearch } from './audit-search';
 import { minuteOf, readAuditSearch } from './audit-search';
 
@@ -48,7 +50,7 @@ export function AuditFilters({ projectId, search }: AuditFiltersProps) {
         </Button>
       </Group>
       <Group
-        align="flex-end"
+        align="flex-start"
         gap="sm"
         className="filters"
         role="search"
@@ -77,7 +79,7 @@ export function AuditFilters({ projectId, search }: AuditFiltersProps) {
         {place !== undefined && (
           <WhichConfig projectId={place} value={search.config ?? ''} onChange={(config) => change({ config })} />
         )}
-        <Group gap="sm" className="minutes">
+        <Group gap="sm" align="flex-start" className="minutes">
           {(['from', 'to'] as const).map((end) => (
             <Minute
               key={end}
@@ -88,7 +90,12 @@ export function AuditFilters({ projectId, search }: AuditFiltersProps) {
           ))}
         </Group>
         {isFiltered && (
-          <Button variant="subtle" color="gray" onClick={() => void navigate({ to: '.', search: {}, replace: true })}>
+          <Button
+            variant="subtle"
+            color="gray"
+            mt="auto"
+            onClick={() => void navigate({ to: '.', search: {}, replace: true })}
+          >
             Clear
           </Button>
         )}
@@ -172,14 +179,12 @@ function Named({ text, setText, known, value, onChange, ...props }: NamedProps) 
 function Minute({ label, value, onChange }: ValueProps & { readonly label: string }) {
   const [text, setText] = useTyped(value);
   return (
-    <TextInput
-      type="datetime-local"
+    <DateTimeInput
       label={label}
       value={text}
-      onChange={({ currentTarget }) => {
-        setText(currentTarget.value);
-        // While somebody types the year 2026, the field first contains the year 0002.
-        if (!currentTarget.value.startsWith('0')) onChange(currentTarget.value);
+      onChange={(next) => {
+        setText(next);
+        if (fieldError(next) === undefined) onChange(next);
       }}
     />
   );

@@ -13,5 +13,6 @@ describe('the span of time of the audit trail', () => {
       '2026-01-31T23:59',
     ]);
     expect([momentOf(undefined, 'from'), momentOf('last night', 'to')]).toEqual([undefined, undefined]);
+    expect(momentOf('2026-02-30', 'from')).toBeUndefined();
   });
 });

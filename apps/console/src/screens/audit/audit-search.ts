@@ -1,4 +1,5 @@
 import { textsIn } from '../../shell/search-texts';
+import { instantsIn } from '../../ui/local-time';
 
 /** Which records of the audit trail are shown. Times are in the time zone of the browser. */
 export const readAuditSearch = (search: Record<string, unknown>) =>
@@ -14,6 +15,6 @@ export function minuteOf(text: string | undefined, end: 'from' | 'to'): string {
 
 /** The beginning of the minute `from`, or the end of the minute `to`. */
 export function momentOf(text: string | undefined, end: 'from' | 'to'): string | undefined {
-  const moment = new Date(`${minuteOf(text, end)}:${end === 'from' ? '00.000' : '59.999'}`);
-  return Number.isNaN(moment.getTime()) ? undefined : moment.toISOString();
+  const [first] = instantsIn(minuteOf(text, end));
+  return first === undefined ? undefined : new Date(first + (end === 'from' ? 0 : 59_999)).toISOString();
 }

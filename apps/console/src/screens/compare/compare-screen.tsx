@@ -1,13 +1,14 @@
-import { ActionIcon, Button, Group, Select, Skeleton, TextInput } from '@mantine/core';
+import { ActionIcon, Button, Group, Select, Skeleton } from '@mantine/core';
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { useNavigate, useParams, useSearch } from '@tanstack/react-router';
 import { useState } from 'react';
 import { projects } from '../../api/queries';
-import { toField } from '../../publishing/chosen-times';
 import type { Family } from '../../shell/family';
 import { useFamily } from '../../shell/family';
 import { nameOfPlace, usePlaces } from '../../shell/places';
+import { DateTimeInput } from '../../ui/date-time-input';
 import { Icon } from '../../ui/icons';
+import { fieldError, fromField, incomplete, toField } from '../../ui/local-time';
 import { Screen } from '../../ui/screen';
 import type { CompareSearch } from './compare-sides';
 import { hoursAgo, sidesOf, usualMoments } from './compare-sides';
@@ -21,10 +22,14 @@ export function CompareScreen() {
   const navigate = useNavigate();
   const family = useFamily(projectId);
   const [yesterday] = useState(() => hoursAgo(24));
+  const [typed, setTyped] = useState<{ readonly value: string; readonly urlTimes: readonly (string | undefined)[] }>();
   const { left, right } = family ? sidesOf(family, search) : { left: '', right: '' };
   const places = usePlaces(family ? [left, right] : []);
   if (!family) return <Skeleton h={240} />;
   const at = left === right ? (search.at ?? yesterday) : undefined;
+  // The URL follows the field with a delay. Any other time in it, such as from a button, replaces what was typed.
+  const field = typed?.urlTimes.includes(at) ? typed.value : toField(at ?? null);
+  const isValid = fieldError(field) === undefined;
   const isAhead = at !== undefined && Date.parse(at) > Date.now();
   const go = (next: CompareSearch): void =>
     void navigate({
@@ -52,16 +57,18 @@ export function CompareScreen() {
       </div>
       {at !== undefined && (
         <Group align="flex-end" gap="xs">
-          <TextInput
-            type="datetime-local"
+          <DateTimeInput
             label="Left as it was at"
             max={toField(new Date().toISOString())}
+            isClearable={false}
             error={isAhead}
-            value={toField(at)}
-            onChange={({ currentTarget: { value } }) =>
-              // While somebody types the year 2026, the field first contains the year 0002.
-              value !== '' && !value.startsWith('0') && go({ at: new Date(value).toISOString() })
-            }
+            instant={at}
+            value={field}
+            onChange={(value) => {
+              const next = fromField(value);
+              setTyped({ value: value || incomplete, urlTimes: [at, next ?? at] });
+              if (next !== undefined) go({ at: next });
+            }}
           />
           {usualMoments.map(([hours, name]) => (
             <Button key={name} variant="default" onClick={() => go({ at: hoursAgo(hours) })}>
@@ -75,7 +82,7 @@ export function CompareScreen() {
           This moment is in the future.
         </p>
       )}
-      {one && other && !isAhead && (
+      {one && other && isValid && !isAhead && (
         <Differences key={`${left} ${right} ${at}`} family={family} left={one} right={other} at={at} />
       )}
     </Screen>

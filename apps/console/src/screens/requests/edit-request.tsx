@@ -5,8 +5,9 @@ import type { WantedItem, WholeRequest } from '../../api/requests';
 import { editRequest, spreadRequest } from '../../api/requests';
 import { useChange } from '../../api/use-change';
 import { JsonText } from '../../json/json-text';
-import { ChosenTimes, mistakeIn, toField, toRequest } from '../../publishing/chosen-times';
+import { ChosenTimes, mistakeIn, toRequest } from '../../publishing/chosen-times';
 import { ChangeButton } from '../../ui/change-button';
+import { toField } from '../../ui/local-time';
 import { NoteInput } from '../../ui/note-input';
 import { Screen } from '../../ui/screen';
 import { Trouble } from '../../ui/trouble';
@@ -59,7 +60,7 @@ export function EditRequest({ request }: { request: WholeRequest }) {
   const save = useChange(
     (_input: undefined, header) => {
       const wanted = items.map((item) => wantedItem(item, edited.get(nameOf(item))));
-      return editRequest(id, { title, note: note || null, items: wanted, ...toRequest(times) }, header);
+      return editRequest(id, { title, note: note || null, items: wanted, ...toRequest(times, request) }, header);
     },
     {
       changes: [],
@@ -74,7 +75,7 @@ export function EditRequest({ request }: { request: WholeRequest }) {
   );
   const all = [...edited.values()];
   const wrong = all.find(({ hindrance }) => hindrance !== undefined)?.hindrance;
-  const hindrance = title.trim() === '' ? 'It needs a title' : (mistakeIn(times) ?? wrong);
+  const hindrance = title.trim() === '' ? 'It needs a title' : (mistakeIn(times, request) ?? wrong);
   const isChecked = all.every((each) => each.isChecked);
   const { decide, isWaiting } = useDecision(isChecked, () => void (hindrance === undefined && save.mutate(undefined)));
   return (
@@ -86,7 +87,7 @@ export function EditRequest({ request }: { request: WholeRequest }) {
         onChange={(event) => setTitle(event.currentTarget.value)}
       />
       <NoteInput value={note} onChange={setNote} />
-      <ChosenTimes times={times} onChange={setTimes} needsApproval={approvalsNeeded > 0} />
+      <ChosenTimes times={times} saved={request} onChange={setTimes} needsApproval={approvalsNeeded > 0} />
       {items.map((item) => (
         <Paper key={nameOf(item)} withBorder p="md">
           <Stack>

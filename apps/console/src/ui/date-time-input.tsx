@@ -1,0 +1,58 @@
+import type { TextInputProps } from '@mantine/core';
+import { CloseButton, TextInput } from '@mantine/core';
+import type { SyntheticEvent } from 'react';
+import { useEffect, useRef } from 'react';
+import { offsetText } from '@config-guardian/values';
+import { fieldError, incomplete, instantsIn, localOffsetAt } from './local-time';
+
+interface DateTimeInputProps extends Omit<TextInputProps, 'value' | 'onChange'> {
+  readonly label: string;
+  /** `2026-12-24T18:00` in the browser's time zone, empty, or `incomplete`. */
+  readonly value: string;
+  readonly onChange: (value: string) => void;
+  readonly isClearable?: boolean;
+  /** The timestamp that the value was formatted from. If the clocks repeat that time, it tells which one is meant. */
+  readonly instant?: string | null | undefined;
+}
+
+/** A date and time field that distinguishes half-filled from empty, and explains skipped and repeated times. */
+export function DateTimeInput({ value, onChange, isClearable = true, instant, ...props }: DateTimeInputProps) {
+  const input = useRef<HTMLInputElement>(null);
+  // React takes a half-filled field for empty, so it would not clear it.
+  useEffect(() => {
+    if (value === '' && input.current?.validity.badInput) input.current.value = '';
+  }, [value]);
+  const read = ({ currentTarget }: SyntheticEvent<HTMLInputElement>): void => {
+    const next = currentTarget.validity.badInput ? incomplete : currentTarget.value;
+    if (next !== value) onChange(next);
+  };
+  return (
+    <TextInput
+      // Without a maximum, browsers accept six digits for the year.
+      max="9999-12-31T23:59"
+      {...props}
+      ref={input}
+      type="datetime-local"
+      value={value === incomplete ? '' : value}
+      description={describeRepetition(value, instant) ?? props.description}
+      error={fieldError(value) ?? props.error}
+      onChange={read}
+      // No change event fires between empty and half-filled. Key down covers Enter, which submits the form.
+      onKeyDown={read}
+      onKeyUp={read}
+      onBlur={read}
+      rightSection={
+        isClearable &&
+        value !== '' && <CloseButton size="sm" aria-label={`Clear ${props.label}`} onClick={() => onChange('')} />
+      }
+    />
+  );
+}
+
+function describeRepetition(value: string, instant: string | null | undefined): string | undefined {
+  const [first, second] = instantsIn(value);
+  if (first === undefined || second === undefined) return undefined;
+  const isSecond = Math.floor(Date.parse(instant ?? '') / 60_000) * 60_000 === second;
+  const offset = offsetText(localOffsetAt(isSecond ? second : first));
+  return `${value.slice(11)} occurs twice on that day. The ${isSecond ? 'second' : 'first'} is used (UTC${offset}).`;
+}
