@@ -50,7 +50,7 @@ it('activity and undo: who changed what, and one of the changes taken back', asy
   expect((await shell.cg('activity', '-n', '2')).out).toMatch(/    Undo: app\n    \(undone\)\n/);
   expect(await shell.cg('activity', '--since', 'soon')).toMatchObject({
     code: 2,
-    err: like(/--since "soon" is no time/),
+    err: like(/--since "soon" is not a valid time/),
   });
 });
 
@@ -87,4 +87,15 @@ it('rollback --as-of: a config, or the whole project', async () => {
   expect(await shell.cg('compare', '--as-of', then)).toMatchObject({ code: 0 });
   expect(await shell.cg('rollback', 'app', '1', '--as-of', then)).toMatchObject({ code: 2, err: like(/not both/) });
   expect(await shell.cg('rollback')).toMatchObject({ code: 2, err: like(/--as-of TIME/) });
+});
+
+it('set gives a value the type of what is typed, and warns about a capitalised boolean', async () => {
+  await make('app', {});
+  for (const [name, typed] of Object.entries({ debug: 'false', port: '3000' }))
+    expect(await shell.cg('set', `app#/${name}`, typed)).toMatchObject({ code: 0, err: '' });
+  expect(await shell.cg('set', 'app#/trace', 'False')).toMatchObject({
+    code: 0,
+    err: 'False is taken as the string "False". For a boolean, write false.\n',
+  });
+  expect(JSON.parse((await shell.cg('get', 'app')).out)).toEqual({ debug: false, port: 3000, trace: 'False' });
 });

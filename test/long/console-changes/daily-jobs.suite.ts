@@ -22,11 +22,6 @@ class Person {
     await thing.click();
   }
 
-  async choose(field: Locator, label: string): Promise<void> {
-    this.taps++;
-    await field.selectOption({ label });
-  }
-
   press(name: string | RegExp, within: Page | Locator = this.page): Promise<void> {
     return this.tap(within.getByRole('button', { name, exact: true, disabled: false }));
   }
@@ -123,20 +118,19 @@ for (const [where, width] of Object.entries(screens))
     it('makes rules for a config and publishes it without seeing JSON, as an administrator of the project', async () => {
       const { page, user } = person;
       const key = unique('checkout');
-      const add = async (name: string, kind: string): Promise<void> => {
+      const add = async (name: string): Promise<void> => {
         await person.press('Add another value');
         await page.getByLabel('Name of the new value').fill(name);
-        await person.choose(page.getByLabel('What it holds'), kind);
         await person.press('Add');
       };
       await user.signIn(await world.aMember(shop, 'admin'), `/projects/${shop.id}/configs`);
       await person.tap(page.getByRole('main').getByRole('link', { name: 'Create config' }).first());
       await field(page, 'Key').fill(key);
       await person.press('Go on without rules');
-      await add('host', 'Text');
+      await add('host');
       await page.keyboard.type('shop.example.com');
-      await add('retries', 'Number');
-      await field(page, 'retries').fill('3');
+      await add('retries');
+      await page.keyboard.type('3');
       await person.press('Make rules from these values');
       await person.press('Set limits of retries');
       await page.getByLabel('Largest').fill('5');
@@ -159,7 +153,7 @@ for (const [where, width] of Object.entries(screens))
           required: ['retries'],
         },
       });
-      expect(person.taps).toBe(13);
+      expect(person.taps).toBe(11);
     });
 
     it('changes one of 30 rules', async () => {

@@ -3,6 +3,7 @@ import { buffer } from 'node:stream/consumers';
 import type { JsonValue } from '@config-guardian/values';
 import { specialSpaceInName } from '@config-guardian/values';
 import { stop } from '../command-line/stopped';
+import { printMessage } from '../command-line/terminal-text';
 import { extensionOf, fileFormats } from '../files/extensions';
 import { decodeFile } from '../files/file-text';
 import { Mistake } from '../files/file-format';
@@ -54,5 +55,8 @@ function valueFrom(text: string): JsonValue {
       'failed',
       `The value begins or ends with ${space}, a special space. Type it with a plain one, or as JSON if it is meant: '"..."'`,
     );
+  // Most languages treat a non-empty string as true, so "False" would switch a flag on.
+  if (/^(?:true|false)$/i.test(text))
+    printMessage(`${text} is taken as the string "${text}". For a boolean, write ${text.toLowerCase()}.`);
   return text;
 }

@@ -22,14 +22,21 @@ const schema = {
 };
 
 describe('the form of a config', () => {
-  const open = (text: string) => {
+  const open = (text: string, rules: object = schema, isNew = false) => {
     const document = new EditedDocument(text);
     const errors = new Subject<ErrorsByPlace>(new Map());
     const Form = () => {
       const { root } = useSubject(document.view).parsed;
-      const bundle = { root: schema, others: [] };
+      const bundle = { root: rules, others: [] };
       return (
-        <ConfigForm document={document} root={root as Placed} schema={bundle} errors={errors} isReadOnly={false} />
+        <ConfigForm
+          document={document}
+          root={root as Placed}
+          schema={bundle}
+          errors={errors}
+          isReadOnly={false}
+          isNew={isNew}
+        />
       );
     };
     return { ...draw(<Form />), document, errors };
@@ -47,6 +54,75 @@ describe('the form of a config', () => {
     expect(document.text).toBe(
       '{ "host": "ab",  "port": 8080, "debug": true, "level": "warn", "tags": ["x"], "limits": {"cpu": 1.50} }',
     );
+  });
+
+  describe('a new value whose type the schema leaves open', () => {
+    type User = ReturnType<typeof open>['user'];
+    const add = async (user: User, name: string, type?: string): Promise<void> => {
+      await user.click(screen.getByRole('button', { name: 'Add another value' }));
+      await user.keyboard(name);
+      if (type) await user.selectOptions(screen.getByLabelText('What it holds'), type);
+      await user.click(screen.getByRole('button', { name: 'Add' }));
+    };
+
+    it('gets the type of what is typed', async () => {
+      const { user, document } = open('{}', {});
+      for (const [name, typed] of Object.entries({ a: 'false', b: '3000', c: '1.2.3', d: '007', e: 'True' })) {
+        await add(user, name);
+        await user.keyboard(typed);
+      }
+      expect(JSON.parse(document.text)).toEqual({ a: false, b: 3000, c: '1.2.3', d: '007', e: true });
+    });
+
+    it('stays a string if the user chooses Text, before or after typing', async () => {
+      const { user, document } = open('{}', {});
+      await add(user, 'zip', 'Text');
+      await user.keyboard('10115');
+      await add(user, 'version');
+      await user.keyboard('1.10');
+      await user.selectOptions(screen.getByLabelText('Type of version'), 'Text');
+      await user.type(screen.getByLabelText('version'), '1');
+      expect(JSON.parse(document.text)).toEqual({ zip: '10115', version: '1.101' });
+    });
+
+    it('gets only a type that the schema allows', async () => {
+      const { user, document } = open('{}', { additionalProperties: { type: ['string', 'boolean'] } });
+      for (const typed of ['false', '3000']) {
+        await add(user, `is ${typed}`);
+        await user.keyboard(typed);
+      }
+      expect(JSON.parse(document.text)).toEqual({ 'is false': false, 'is 3000': '3000' });
+    });
+
+    it('gets the type of what is typed as the first item of a list, and that of the other items later', async () => {
+      const { user, document } = open('{"ports": [], "zips": ["a"]}', {});
+      for (const list of ['ports', 'zips']) {
+        await user.click(screen.getByRole('button', { name: `Add to ${list}` }));
+        await user.keyboard('3000');
+      }
+      expect(JSON.parse(document.text)).toEqual({ ports: [3000], zips: ['a', '3000'] });
+    });
+
+    it('gets the type of what is typed as the content of a new config', async () => {
+      const { user, document } = open('""', {}, true);
+      await user.type(screen.getByLabelText('Value'), 'false');
+      expect(document.text).toBe('false');
+    });
+
+    it('replaces the 0 that a number starts with', async () => {
+      const { user, document } = open('{"retries": 0}', {});
+      await add(user, 'timeout', 'Number');
+      await user.keyboard('3000');
+      await user.type(screen.getByLabelText('retries'), '5');
+      expect(JSON.parse(document.text)).toEqual({ retries: 5, timeout: 3000 });
+    });
+  });
+
+  it('keeps an existing string a string, and offers the other type if there is no schema', async () => {
+    const { user, document } = open('{"pin": "", "debug": "false"}', {});
+    await user.type(screen.getByLabelText('pin'), '1234');
+    await user.selectOptions(screen.getByLabelText('Type of debug'), 'On or off');
+    expect(JSON.parse(document.text)).toEqual({ pin: '1234', debug: false });
   });
 
   it('says once that a required member is missing, at its field', async () => {

@@ -15,12 +15,14 @@ interface ConfigFormProps {
   readonly schema: SchemaBundle | undefined;
   readonly errors: Subject<ErrorsByPlace>;
   readonly isReadOnly: boolean;
+  /** The config is being created. */
+  readonly isNew?: boolean;
 }
 
 /** Shows a JSON text as a form. The form edits the text itself, so opening and closing it changes nothing. */
-export function ConfigForm({ document, root, schema, errors, isReadOnly }: ConfigFormProps) {
+export function ConfigForm({ document, root, schema, errors, isReadOnly, isNew }: ConfigFormProps) {
   const rules = useMemo(() => schema && rulesOf(schema), [schema]);
-  const tools = useFormTools(document, errors, isReadOnly);
+  const tools = useFormTools(document, errors, isReadOnly, isNew);
   return (
     <FormProvider value={tools}>
       <div className="form">

@@ -97,7 +97,7 @@ function partsOf(placed: Placed): readonly string[] {
 function shownIn(html: string): readonly string[] {
   const controls = html.matchAll(/<input\b[^>]*>|<select\b.*?<\/select>|<textarea\b[^>]*>(.*?)<\/textarea>/gs);
   return [...controls].flatMap(([control, lines]) => {
-    if (control.includes('type="search"')) return [];
+    if (control.includes('type="search"') || control.includes('class="type"')) return [];
     const value = readable(/ value="([^"]*)"/.exec(control)?.[1] ?? '');
     if (control.startsWith('<select'))
       return partsOf(rootOf(readable(/<option(?=[^>]* selected)[^>]* value="([^"]*)"/.exec(control)?.[1] ?? '')));

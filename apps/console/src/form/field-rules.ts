@@ -151,7 +151,16 @@ export function followReference(rules: Rules): Rules {
 /** Returns the rules for a member or an item. `value` is the whole object or array. */
 export function innerRules(rules: Rules, name: string | number, value: unknown): Rules {
   const known = typeof name === 'string' ? rules?.properties?.[name] : undefined;
-  return known ?? attempt(() => rules?.getNodeChild(name, value).node);
+  return known ?? withSeveralTypes(rules, name) ?? attempt(() => rules?.getNodeChild(name, value).node);
+}
+
+/** The schema of all other fields or items, if it lists types. `getNodeChild` would keep only the current value's type. */
+function withSeveralTypes(rules: Rules, name: string | number): Rules {
+  const [specific, rest] =
+    typeof name === 'string'
+      ? [rules?.patternProperties, rules?.additionalProperties]
+      : [rules?.prefixItems, rules?.items];
+  return !specific && Array.isArray(schemaIn(rest).type) ? rest : undefined;
 }
 
 const kinds: Readonly<Record<string, Kind>> = { integer: 'number' };

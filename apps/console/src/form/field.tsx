@@ -9,6 +9,8 @@ import { isConfidential } from './confidential';
 import type { FieldProps } from './field-props';
 import type { Rules } from './field-rules';
 import { choicesIn, kindsIn, followReference, mayBeNothing, refusesText, rulesForValue } from './field-rules';
+import { useForm } from './form-context';
+import { kindsBesideString } from './inferred-type';
 import { ListFields } from './list-fields';
 import { ObjectFields } from './object-fields';
 import { NothingField } from './nothing-field';
@@ -35,11 +37,25 @@ function canKeep(control: Control, kind: Kind): boolean {
 
 /** A field for one value, chosen by its type and its schema. */
 export const Field = memo(function Field(props: FieldProps) {
-  const { placed, rules } = props;
+  const { path, placed, rules } = props;
   /** Keeps the control while the user types, because another one would lose the next keys. */
   const [inUse, setInUse] = useState<Control>();
   const fitting = controlFor(placed, rules);
-  const control = inUse && canKeep(inUse, kindOf(placed)) ? inUse : fitting;
+  const { added, isNew = false } = useForm();
+  /** A new, empty value takes the type of what the user types, in a text field. An existing one keeps its type. */
+  const [infersType, setInfersType] = useState(
+    () =>
+      textOf(placed) === '""' &&
+      (added.pointer === pointerOf(path) ? added.untyped === added.pointer : isNew) &&
+      !isConfidential(rules) &&
+      kindsBesideString(rules).length > 0,
+  );
+  const isInferred = infersType && (fitting === 'number' || fitting === 'boolean');
+  const control = isInferred ? 'string' : inUse && canKeep(inUse, kindOf(placed)) ? inUse : fitting;
+  const onTypeChosen = (): void => {
+    setInfersType(false);
+    setInUse(undefined);
+  };
   const here = useSecretsHere();
   const secret = here?.isKnown ? secretIn(placed) : undefined;
   const onUse = (isInUse: boolean): void => setInUse(isInUse ? control : undefined);
@@ -57,7 +73,15 @@ export const Field = memo(function Field(props: FieldProps) {
     case 'array':
       return <ListFields {...own} kinds={kinds} />;
     case 'string':
-      return <TextField {...own} kinds={kinds} isConfidential={isConfidential(rules)} />;
+      return (
+        <TextField
+          {...own}
+          kinds={kinds}
+          isConfidential={isConfidential(rules)}
+          infersType={infersType}
+          onTypeChosen={onTypeChosen}
+        />
+      );
     case 'number':
       return <NumberField {...own} kinds={kinds} isTextRefused={refusesText(rules)} />;
     case 'boolean':

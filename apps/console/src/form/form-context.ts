@@ -26,8 +26,10 @@ export interface FormTools {
   readonly isReadOnly: boolean;
   /** Fields with incomplete input, which is not in the text yet. */
   readonly unfinished: Subject<ReadonlySet<string>>;
-  /** The place that was just added, to focus its field. */
-  readonly added: { pointer: string | undefined };
+  /** The place that was just added, to focus its field. `untyped` repeats it if the user has not chosen its type. */
+  readonly added: { pointer: string | undefined; untyped?: string | undefined };
+  /** The config is being created, so no service depends on the types of its values yet. */
+  readonly isNew?: boolean;
 }
 
 const FormContext = createContext<FormTools | undefined>(undefined);

@@ -1,3 +1,4 @@
+import { shorten } from '@config-guardian/values';
 import { removeValue, swapItems } from '../json/json-edits';
 import type { Path, Placed } from '../json/json-tree';
 import { compact, textOf } from '../json/json-tree';
@@ -46,7 +47,7 @@ export function ItemFields({ path, name, items, rules, value, shown }: ItemsProp
         <button
           type="button"
           className="quiet"
-          title={`Move up: ${compact(textOf(item)).slice(0, 60)}`}
+          title={`Move up: ${shorten(compact(textOf(item)), 60)}`}
           aria-label={`Move ${name} ${place + 1} up`}
           // Disabled instead of hidden, so that it keeps the focus.
           aria-disabled={place === 0}

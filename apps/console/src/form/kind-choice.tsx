@@ -8,8 +8,8 @@ interface KindChoiceProps {
   readonly label?: string;
   readonly title?: string | undefined;
   readonly kinds: () => readonly ValueKind[];
-  /** Gets the first value of the chosen kind, as JSON. */
-  readonly onChoose: (first: string) => void;
+  /** Gets the first value of the chosen kind, as JSON, and whether the user was asked. */
+  readonly onChoose: (first: string, isChosen: boolean) => void;
   readonly children: ReactNode;
 }
 
@@ -19,7 +19,7 @@ export function KindChoice({ label, title, kinds, onChoose, children }: KindChoi
   const begin = (): void => {
     const [kind, ...others] = kinds();
     if (others.length > 0) setChoice(kinds());
-    else if (kind) onChoose(kind.first);
+    else if (kind) onChoose(kind.first, false);
   };
   if (!choice)
     return (
@@ -37,7 +37,7 @@ export function KindChoice({ label, title, kinds, onChoose, children }: KindChoi
           autoFocus={place === 0}
           onClick={() => {
             setChoice(undefined);
-            onChoose(kind.first);
+            onChoose(kind.first, true);
           }}
         >
           <Written>{kind.label}</Written>

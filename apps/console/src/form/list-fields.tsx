@@ -50,9 +50,10 @@ export function ListFields({ path, label, placed, rules, isRemovable, kinds }: K
   const items = itemsOf(placed);
   const name = titleOf(rules) ?? label;
   const { description } = schemaIn(rules);
-  const add = (first: string): void => {
+  const add = (first: string, isChosen: boolean): void => {
     const place = [...path, items.length];
     added.pointer = pointerOf(place);
+    added.untyped = isChosen || items.some((item) => kindOf(item) === 'string') ? undefined : added.pointer;
     setShown(Math.max(shown, items.length + 1));
     edit((text) => insertItem(text, place, first));
   };

@@ -19,7 +19,7 @@ interface NewMemberProps {
 export function NewMember({ path, rules, taken }: NewMemberProps) {
   const { edit, isReadOnly, added } = useForm();
   const [name, setName] = useState<string>();
-  const [kind, setKind] = useState<Kind>('string');
+  const [kind, setKind] = useState<Kind>();
   const { additionalProperties, unevaluatedProperties, patternProperties } = schemaIn(rules);
   const isClosed = (additionalProperties ?? unevaluatedProperties) === false && !patternProperties;
   if (isReadOnly || isClosed) return null;
@@ -36,9 +36,11 @@ export function NewMember({ path, rules, taken }: NewMemberProps) {
     if (name === '' || isTaken) return;
     const ownPath = [...path, name];
     added.pointer = pointerOf(ownPath);
+    added.untyped = kind === undefined ? added.pointer : undefined;
     const first = firstValue(own, { kind: allowed.length > 0 ? undefined : kind, isForm: true });
     edit((text) => setValue(text, ownPath, first));
     setName(undefined);
+    setKind(undefined);
   };
   return (
     <div className="new-member" role="group" aria-label="New value">
@@ -53,9 +55,10 @@ export function NewMember({ path, rules, taken }: NewMemberProps) {
       {allowed.length === 0 && (
         <select
           aria-label="What it holds"
-          value={kind}
-          onChange={({ currentTarget }) => setKind(currentTarget.value as Kind)}
+          value={kind ?? ''}
+          onChange={({ currentTarget }) => setKind((currentTarget.value || undefined) as Kind | undefined)}
         >
+          <option value="">Detect the type</option>
           {Object.entries(kindNames).map(([value, label]) => (
             <option key={value} value={value}>
               {label}

@@ -124,9 +124,10 @@ function AbsentMembers({ path, rules, names, onBegin }: AbsentMembersProps) {
   const { edit, isReadOnly, added } = useForm();
   const { required } = schemaIn(rules);
   if (names.length === 0 || isReadOnly) return null;
-  const add = (name: string, first: string): void => {
+  const add = (name: string, first: string, isChosen: boolean): void => {
     const ownPath = [...path, name];
     added.pointer = pointerOf(ownPath);
+    added.untyped = isChosen ? undefined : added.pointer;
     if (isOpenNumber(innerRules(rules, name, {}))) onBegin(name);
     else edit((text) => setValue(text, ownPath, first));
   };
@@ -143,7 +144,7 @@ function AbsentMembers({ path, rules, names, onBegin }: AbsentMembersProps) {
             label={`Add ${titleOf(own) ?? name}`}
             title={typeof description === 'string' ? description : undefined}
             kinds={() => kindsToChoose(own)}
-            onChoose={(first) => add(name, first)}
+            onChoose={(first, isChosen) => add(name, first, isChosen)}
           >
             <Icon name="add" size={14} />
             <Written>{titleOf(own) ?? name}</Written>

@@ -4,32 +4,53 @@ import { pointerOf } from '@config-guardian/values';
 import { setValue } from '../json/json-edits';
 import { kindOf, textOf } from '../json/json-tree';
 import type { KindOfFieldProps } from './field-props';
-import { FieldFrame } from './field-frame';
+import { FieldFrame, titleOf } from './field-frame';
 import { schemaIn } from './field-rules';
 import { useForm, useUnfinished } from './form-context';
+import { kindsBesideString, literalIn } from './inferred-type';
 import { EmptyButton } from './nothing-field';
 import { ToSecret } from './to-secret';
+import { kindNames } from './value-kinds';
 
 const aNumber = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/;
 /** From this length on, a text gets a field with several lines. */
 const longText = 80;
 
-/** Focuses a field that was just added. */
+/** Focuses a field that was just added, and selects its initial value so that typing replaces it. */
 export function useArrival<Control extends HTMLElement>({ path }: Pick<KindOfFieldProps, 'path'>) {
   const control = useRef<Control>(null);
   const { added } = useForm();
   useEffect(() => {
     if (added.pointer !== pointerOf(path)) return;
     added.pointer = undefined;
+    added.untyped = undefined;
     control.current?.focus();
+    if (control.current instanceof HTMLInputElement) control.current.select();
   }, []);
   return control;
 }
 
-export function TextField(props: KindOfFieldProps) {
-  const { path, placed, rules, kinds } = props;
+interface TextFieldProps extends KindOfFieldProps {
+  /** Text such as `false` or `3000` is stored as a boolean or a number. */
+  readonly infersType: boolean;
+  readonly onTypeChosen: () => void;
+}
+
+export function TextField({ infersType, onTypeChosen, ...props }: TextFieldProps) {
+  const { path, label, placed, rules, allRules, kinds } = props;
   const { edit, isReadOnly } = useForm();
-  const value = String(placed.node.value);
+  const kind = kindOf(placed);
+  const otherKinds = kindsBesideString(allRules);
+  /** Keeps the spelling of an inferred value, so that `True` can be continued to `True story`. */
+  const [typed, setTyped] = useState('');
+  const spelling = literalIn(typed, otherKinds)?.json === textOf(placed) ? typed : textOf(placed);
+  const value = kind === 'string' ? String(placed.node.value) : spelling;
+  const literal = literalIn(value, otherKinds);
+  const change = (next: string): void => {
+    const inferred = infersType ? literalIn(next, otherKinds) : undefined;
+    setTyped(next);
+    edit((text) => setValue(text, path, inferred?.json ?? JSON.stringify(next)));
+  };
   const control = useArrival<HTMLInputElement & HTMLTextAreaElement>(props);
   const hasLines = /[\r\n]/.test(value);
   // Does not change back, because another element would lose the cursor.
@@ -59,7 +80,7 @@ export function TextField(props: KindOfFieldProps) {
     ...{ dir: 'auto', spellCheck: false, autoComplete: 'off', readOnly: isReadOnly },
     value: value.replace(/\r\n?/g, '\n'),
     onChange: ({ currentTarget }: ChangeEvent<HTMLInputElement | HTMLTextAreaElement>) =>
-      edit((text) => setValue(text, path, JSON.stringify(currentTarget.value.replaceAll('\n', lineBreak)))),
+      change(currentTarget.value.replaceAll('\n', lineBreak)),
   };
   return (
     <FieldFrame {...props}>
@@ -70,7 +91,22 @@ export function TextField(props: KindOfFieldProps) {
           ) : (
             <input {...attributes} {...shared} ref={control} onPaste={paste} />
           )}
-          <ToSecret {...props} />
+          {literal && !isReadOnly && (
+            <select
+              className="type"
+              aria-label={`Type of ${titleOf(rules) ?? label}`}
+              value={kind}
+              onChange={({ currentTarget }) => {
+                const json = currentTarget.value === 'string' ? JSON.stringify(value) : literal.json;
+                onTypeChosen();
+                edit((text) => setValue(text, path, json));
+              }}
+            >
+              <option value="string">{kindNames.string}</option>
+              <option value={literal.kind}>{kindNames[literal.kind]}</option>
+            </select>
+          )}
+          {kind === 'string' && <ToSecret {...props} />}
           {kinds.includes('null') && <EmptyButton {...props} />}
         </>
       )}
@@ -91,7 +127,9 @@ export function NumberField({ isTextRefused, ...props }: KindOfFieldProps & { re
   // Other changes of the value, such as an undo, replace the typed text.
   const typed = unfinished?.instead === present ? unfinished.typed : undefined;
   useUnfinished(typed !== undefined);
-  const change = (next: string): void => {
+  const change = (input: string): void => {
+    // Digits typed after a lone 0 replace it: 03000 is not a JSON number.
+    const next = (typed ?? present) === '0' ? input.replace(/^0(?=[\d-])/, '') : input;
     const isNumber = aNumber.test(next.trim());
     const isKept = isNumber || isTextRefused;
     setUnfinished(isKept ? undefined : { typed: next, instead: present });

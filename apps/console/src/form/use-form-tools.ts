@@ -10,6 +10,7 @@ export const useFormTools = (
   document: EditedDocument,
   errors: Subject<ErrorsByPlace>,
   isReadOnly: boolean,
+  isNew = false,
 ): FormTools =>
   useMemo(
     () => ({
@@ -23,8 +24,9 @@ export const useFormTools = (
       },
       errors,
       isReadOnly,
+      isNew,
       unfinished: document.unfinished,
       added: { pointer: undefined },
     }),
-    [document, errors, isReadOnly],
+    [document, errors, isReadOnly, isNew],
   );

@@ -90,7 +90,7 @@ function Content({
       </Tabs.List>
       <Tabs.Panel value="form">
         {parsed.root ? (
-          <ConfigForm document={document} root={parsed.root} schema={bundle} errors={places} isReadOnly={false} />
+          <ConfigForm document={document} root={parsed.root} schema={bundle} errors={places} isReadOnly={false} isNew />
         ) : (
           `The text is not JSON: ${mistakes[0]?.message}.`
         )}

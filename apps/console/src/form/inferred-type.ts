@@ -1,0 +1,30 @@
+import type { Kind } from '../json/json-tree';
+import type { Rules } from './field-rules';
+import { alternativesIn, choicesIn, followReference, kindsIn } from './field-rules';
+
+export type LiteralKind = Extract<Kind, 'number' | 'boolean'>;
+
+const literalKinds: readonly LiteralKind[] = ['number', 'boolean'];
+
+/** The types that the schema allows in place of a string. Empty if it does not allow a string. */
+export function kindsBesideString(rules: Rules): readonly LiteralKind[] {
+  if (choicesIn(rules)) return [];
+  const own = kindsIn(followReference(rules));
+  const allowed = own.length > 0 ? own : alternativesIn(rules).flatMap((branch) => kindsIn(followReference(branch)));
+  if (allowed.length === 0) return literalKinds;
+  return allowed.includes('string') ? literalKinds.filter((kind) => allowed.includes(kind)) : [];
+}
+
+/** The number or boolean that the text spells, as JSON. Leading zeros and exponents suggest an identifier, such as a hash. */
+export function literalIn(
+  text: string,
+  allowed: readonly LiteralKind[],
+): { readonly kind: LiteralKind; readonly json: string } | undefined {
+  const json = text.trim().toLowerCase();
+  const kind = /^(?:true|false)$/.test(json)
+    ? 'boolean'
+    : /^-?(?:0|[1-9]\d*)(?:\.\d+)?$/.test(json)
+      ? 'number'
+      : undefined;
+  return kind && allowed.includes(kind) ? { kind, json } : undefined;
+}
