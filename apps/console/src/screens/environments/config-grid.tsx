@@ -1,3 +1,4 @@
+import { shorten } from '@config-guardian/values';
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { memo } from 'react';
 import { sayingSecrets } from '../../json/secret-references';
@@ -128,7 +129,7 @@ function OwnValues({ own }: { own: readonly OwnValue[] }) {
       {own.length} of its own:{' '}
       <Written isCode>
         {shown
-          .map(({ pointer, text = '' }) => `${placeOf(pointer)} ${sayingSecrets(text).slice(0, mostLetters)}`.trim())
+          .map(({ pointer, text = '' }) => `${placeOf(pointer)} ${shorten(sayingSecrets(text), mostLetters)}`.trim())
           .join(', ')}
       </Written>
       {own.length > shownValues && ' …'}

@@ -1,3 +1,4 @@
+import { sliceWhole } from '@config-guardian/values';
 import { textsIn } from '../../shell/search-texts';
 
 /** With what `cg login` opens the page. */
@@ -14,7 +15,7 @@ export const readProgramLoginSearch = (search: Record<string, unknown>): Program
 
 const longestName = 100;
 export const machineIn = ({ machine = '' }: ProgramLoginSearch): string =>
-  machine.trim().slice(0, longestName) || 'another machine';
+  sliceWhole(machine.trim(), 0, longestName) || 'another machine';
 
 /** A code as the node knows it. People may type blanks, hyphens and capitals. */
 export const codeIn = (text: string): string | undefined => {

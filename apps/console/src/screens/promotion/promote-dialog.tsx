@@ -1,3 +1,4 @@
+import { shorten } from '@config-guardian/values';
 import { Button, Checkbox, Modal, Select, Skeleton, Stack, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
@@ -190,7 +191,7 @@ export function PromoteDialog({ family, targets, keys, source: given, onPromoted
               {kept.slice(0, atOnce).map(({ key, pointer, value }) => (
                 <li key={key + pointer}>
                   <Written isCode>{placeOf(`/${key}${pointer}`)}</Written>{' '}
-                  {value && <Written isCode>{sayingSecrets(value.text).slice(0, 200)}</Written>}
+                  {value && <Written isCode>{shorten(sayingSecrets(value.text), 200)}</Written>}
                 </li>
               ))}
               {kept.length > atOnce && <li>and {kept.length - atOnce} more</li>}
