@@ -90,7 +90,7 @@ it('rollback --as-of: a config, or the whole project', async () => {
 });
 
 it('set gives a value the type of what is typed, and warns about a capitalised boolean', async () => {
-  await make('app', {});
+  await world.aConfig(project, await world.aSchema({ type: 'object' }), 'app', {});
   for (const [name, typed] of Object.entries({ debug: 'false', port: '3000' }))
     expect(await shell.cg('set', `app#/${name}`, typed)).toMatchObject({ code: 0, err: '' });
   expect(await shell.cg('set', 'app#/trace', 'False')).toMatchObject({
