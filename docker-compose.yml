@@ -33,6 +33,8 @@ x-node: &node
 x-node-environment: &node-environment
   CLUSTER_PEERS: node-1=node-1:7400,node-2=node-2:7400,node-3=node-3:7400
   CLUSTER_SECRET: ${CLUSTER_SECRET:?run the commands of docs/deployment.md}
+  # Optional, so that an older .env still starts. Without it, secrets cannot be stored.
+  SECRETS_KEYS: ${SECRETS_KEYS:-}
   ADMIN_EMAIL: ${ADMIN_EMAIL:-admin@example.com}
   ADMIN_PASSWORD: ${ADMIN_PASSWORD:?run the commands of docs/deployment.md}
   LOG_LEVEL: ${LOG_LEVEL:-info}
@@ -262,6 +264,7 @@ services:
       CONSENSUS: database
       DATABASE_URL: postgres://config_guardian:${POSTGRES_PASSWORD}@postgres-shared:5432/config_guardian
       JWT_SECRETS: compose:${CLUSTER_SECRET}
+      SECRETS_KEYS: ${SECRETS_KEYS:-}
       ADMIN_EMAIL: ${ADMIN_EMAIL:-admin@example.com}
       ADMIN_PASSWORD: ${ADMIN_PASSWORD}
       LOG_LEVEL: ${LOG_LEVEL:-info}

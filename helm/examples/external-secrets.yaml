@@ -25,3 +25,5 @@ spec:
       remoteRef: { key: config-guardian, property: jwt-secrets }
     - secretKey: password-peppers
       remoteRef: { key: config-guardian, property: password-peppers }
+    - secretKey: secrets-keys
+      remoteRef: { key: config-guardian, property: secrets-keys }

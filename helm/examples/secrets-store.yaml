@@ -27,6 +27,9 @@ spec:
       - objectName: password-peppers
         secretPath: secret/data/config-guardian
         secretKey: password-peppers
+      - objectName: secrets-keys
+        secretPath: secret/data/config-guardian
+        secretKey: secrets-keys
   secretObjects:
     - secretName: config-guardian-secrets
       type: Opaque
@@ -41,3 +44,5 @@ spec:
           key: jwt-secrets
         - objectName: password-peppers
           key: password-peppers
+        - objectName: secrets-keys
+          key: secrets-keys

@@ -30,6 +30,7 @@ type: Opaque
 stringData:
   cluster-secret: "only-for-development"
   admin-password: "only-for-development"
+  secrets-keys: "dev:only-for-development-never-in-production"
 ---
 # templates/serviceaccount.yaml
 apiVersion: v1
@@ -188,6 +189,8 @@ spec:
               value: /run/secrets/config-guardian/cluster-secret
             - name: ADMIN_PASSWORD_FILE
               value: /run/secrets/config-guardian/admin-password
+            - name: SECRETS_KEYS_FILE
+              value: /run/secrets/config-guardian/secrets-keys
           ports:
             - name: http
               containerPort: 8080
@@ -252,6 +255,8 @@ spec:
                 path: cluster-secret
               - key: admin-password
                 path: admin-password
+              - key: secrets-keys
+                path: secrets-keys
   volumeClaimTemplates:
     - metadata:
         name: data

@@ -226,6 +226,8 @@ spec:
               value: /run/secrets/config-guardian/cluster-secret
             - name: ADMIN_PASSWORD_FILE
               value: /run/secrets/config-guardian/admin-password
+            - name: SECRETS_KEYS_FILE
+              value: /run/secrets/config-guardian/secrets-keys
             - name: DATABASE_URL_FILE
               value: /run/secrets/database/$(NODE_ID)
           ports:
@@ -295,6 +297,8 @@ spec:
                 path: cluster-secret
               - key: admin-password
                 path: admin-password
+              - key: secrets-keys
+                path: secrets-keys
         - name: database
           secret:
             secretName: config-guardian-databases

@@ -273,6 +273,8 @@ spec:
               value: /run/secrets/config-guardian/cluster-secret
             - name: ADMIN_PASSWORD_FILE
               value: /run/secrets/config-guardian/admin-password
+            - name: SECRETS_KEYS_FILE
+              value: /run/secrets/config-guardian/secrets-keys
             - name: POSTGRES_PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -348,6 +350,8 @@ spec:
                 path: cluster-secret
               - key: admin-password
                 path: admin-password
+              - key: secrets-keys
+                path: secrets-keys
   volumeClaimTemplates:
     - metadata:
         name: data

@@ -271,6 +271,8 @@ spec:
               value: /run/secrets/config-guardian/cluster-secret
             - name: ADMIN_PASSWORD_FILE
               value: /run/secrets/config-guardian/admin-password
+            - name: SECRETS_KEYS_FILE
+              value: /run/secrets/config-guardian/secrets-keys
             - name: POSTGRES_PASSWORD
               valueFrom:
                 secretKeyRef:
@@ -349,6 +351,8 @@ spec:
                 path: cluster-secret
               - key: admin-password
                 path: admin-password
+              - key: secrets-keys
+                path: secrets-keys
         # As long as a pod mounts it the driver keeps the Secret of the other volumes.
         - name: secrets-store
           csi:

@@ -2,6 +2,12 @@ import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+export const isGiven = (name) => Boolean(process.env[name] || process.env[`${name}_FILE`]);
+
+/** One encryption key for all nodes, unless the shell sets SECRETS_KEYS. */
+export const encryptionKeyIn = (directory) =>
+  isGiven('SECRETS_KEYS') ? {} : { SECRETS_KEYS_FILE: ensureSecret(directory, 'secrets-keys', 'local:') };
+
 /** A file with a secret that the first run made. */
 export function ensureSecret(directory, name, prefix = '') {
   const file = join(directory, name);

@@ -1,7 +1,7 @@
 // What makes the nodes of the local cluster members: a log and a PostgreSQL of their own, and connections with each other.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { ensureSecret } from './ensure-secret.mjs';
+import { encryptionKeyIn, ensureSecret } from './ensure-secret.mjs';
 
 const raftAddress = (number) => `127.0.0.1:${7400 + number}`;
 
@@ -14,6 +14,7 @@ export function membersIn(directory, founders) {
     variablesOf: (number) => ({
       RAFT_LISTEN: raftAddress(number),
       CLUSTER_SECRET_FILE: secretFile,
+      ...encryptionKeyIn(directory),
       ...(founders.includes(number) ? { CLUSTER_PEERS: first } : { CLUSTER_JOIN: addresses }),
     }),
     /** Written by the one that led when there was no administrator yet. */

@@ -2,9 +2,7 @@
 // the process that started them; in earnest it is a highly available one of yours.
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { ensureSecret } from './ensure-secret.mjs';
-
-const isGiven = (name) => Boolean(process.env[name] || process.env[`${name}_FILE`]);
+import { encryptionKeyIn, ensureSecret, isGiven } from './ensure-secret.mjs';
 
 export async function replicasIn(directory, root) {
   const [jwtSecrets, password] = [
@@ -21,6 +19,7 @@ export async function replicasIn(directory, root) {
     variablesOf: () => ({
       CONSENSUS: 'database',
       DATABASE_URL: postgres.connectionUrl,
+      ...encryptionKeyIn(directory),
       ...(!isGiven('JWT_SECRETS') && { JWT_SECRETS_FILE: jwtSecrets }),
       ...(!isGiven('ADMIN_PASSWORD') && { ADMIN_PASSWORD_FILE: password }),
     }),

@@ -111,6 +111,11 @@ describe.each([
     );
   });
 
+  it('gives all nodes one encryption key', async () => {
+    for (const number of numbers)
+      await cluster.says(new RegExp(`^node-${number} \\| info +encryption keys: No stored value is encrypted`, 'm'));
+  });
+
   it('kills and starts a node that is named', async () => {
     cluster.type('kill 2');
     await cluster.says(/^node-2 \| has ended \(SIGKILL\)$/m);

@@ -22,7 +22,7 @@ async function timed<T>(what: string, work: () => Promise<T>): Promise<T> {
 /** Checks mode and owner of all files of the service and of root with `stat`. */
 async function expectClosed({ files, account, processId }: Server): Promise<void> {
   const etc = `${files}/etc/config-guardian`;
-  const shared = ['cluster-secret', 'admin-password', 'jwt-secrets', 'password-peppers'];
+  const shared = ['cluster-secret', 'admin-password', 'jwt-secrets', 'password-peppers', 'secrets-keys'];
   const handed = `${files}/run/credentials/config-guardian.service`;
   const wanted = [
     ...shared.map((name) => `400 root ${etc}/${name}`),

@@ -13,6 +13,7 @@ const withoutHaproxy = installedByGate(withoutTools('haproxy'));
 /** What docs/deployment.md makes. */
 const secrets = {
   CLUSTER_SECRET: 'c'.repeat(48),
+  SECRETS_KEYS: `2026:${'k'.repeat(64)}`,
   ADMIN_PASSWORD: 'a'.repeat(24),
   POSTGRES_PASSWORD: 'p'.repeat(24),
   GRAFANA_PASSWORD: 'g'.repeat(24),
@@ -66,7 +67,9 @@ describe('docker-compose.yml', () => {
   it('asks for each secret, and holds none', () => {
     const text = readFileSync(join(root, 'docker-compose.yml'), 'utf8');
     expect(() => interpolated(text, {})).toThrow('is not set');
-    for (const name of Object.keys(secrets)) expect(text).toMatch(new RegExp(`\\$\\{${name}:\\?`));
+    // SECRETS_KEYS is optional, so that an .env from before it still starts.
+    const required = Object.keys(secrets).filter((name) => name !== 'SECRETS_KEYS');
+    for (const name of required) expect(text).toMatch(new RegExp(`\\$\\{${name}:\\?`));
     const guide = readFileSync(join(root, 'docs', 'deployment.md'), 'utf8');
     for (const name of Object.keys(secrets)) expect(guide).toContain(name);
   });
@@ -80,6 +83,7 @@ describe('docker-compose.yml', () => {
       ...(Object.fromEntries(given) as Record<string, string>),
     });
     expect(environment.nodeId).toBe(name);
+    expect(environment.secretsKeys).toHaveLength(1);
     expect(environment.redisUrl).toBe(`redis://:${secrets.REDIS_PASSWORD}@redis:6379/0`);
     const number = name.replace('node-', '');
     expect(service.environment?.['DATABASE_URL']).toContain(`@postgres-${number}:5432/`);
@@ -99,6 +103,7 @@ describe('docker-compose.yml', () => {
       ...(Object.fromEntries(given) as Record<string, string>),
     });
     expect(environment).toMatchObject({ consensus: 'database', clusterSecrets: null, trustProxy: 1 });
+    expect(environment.secretsKeys).toHaveLength(1);
     expect(environment.databaseUrl).toContain('@postgres-shared:5432/');
     expect(replica).toMatchObject({ profiles: ['shared'], deploy: { replicas: 3 }, read_only: true });
     expect(replica?.volumes).toBeUndefined();

@@ -62,7 +62,7 @@ describe('the unit of systemd', () => {
     }
     // It is taken away from all that was given, wherever it stands.
     for (const [key, value] of settings('shared-database.conf')) if (key === 'UnsetEnvironment') given.delete(value);
-    const files = ['ADMIN_PASSWORD_FILE', 'DATABASE_URL_FILE', 'JWT_SECRETS_FILE'];
+    const files = ['ADMIN_PASSWORD_FILE', 'DATABASE_URL_FILE', 'JWT_SECRETS_FILE', 'SECRETS_KEYS_FILE'];
     expect([...given.keys()].sort()).toEqual([...files, 'CONSENSUS', 'DATA_DIR', 'NODE_ENV'].sort());
     const credentials = settings('shared-database.conf').flatMap(([key, value]) =>
       key === 'LoadCredential' ? value : [],

@@ -21,7 +21,7 @@ const wanted = askedFor('production');
 
 it('are looked for in every place that the chart takes a key from', () => {
   const others = ['admin-password', 'cluster-secret', 'jwt-secrets', 'password-peppers', 'postgres-password'];
-  expect(wanted.keys).toEqual(others);
+  expect(wanted.keys).toEqual([...others, 'secrets-keys']);
 });
 
 describe('the ExternalSecret', () => {

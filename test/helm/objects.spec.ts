@@ -31,6 +31,11 @@ describe.each(sets)('the values %s', (set) => {
     },
   );
 
+  it('give every node an encryption key', () => {
+    for (const { template } of specs)
+      expect(template.spec.containers[0]?.env.map(({ name }) => name)).toContain('SECRETS_KEYS_FILE');
+  });
+
   it('give no two objects of one kind and name', () => {
     const names = objects.map(({ kind, metadata }) => `${kind} ${metadata.name}`);
     expect(new Set(names).size).toBe(names.length);

@@ -29,6 +29,42 @@ tests:
               summary: 'b sees 1 members with another state at the same index.'
               description: 'The copies of the data differ. The minority has stopped serving; without a majority all have.'
               runbook_url: docs/runbook.md#configguardianstatediffers
+  - name: 'reports a node that cannot decrypt, and not the healthy one'
+    interval: 1m
+    input_series:
+      - series: 'config_guardian_undecryptable_values{job="config-guardian",namespace="prod",service="cg",instance="a"}'
+        values: '0x4 3x20'
+      - series: 'config_guardian_undecryptable_values{job="config-guardian",namespace="prod",service="cg",instance="b"}'
+        values: '0x24'
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: ConfigGuardianCannotDecrypt
+      - eval_time: 6m
+        alertname: ConfigGuardianCannotDecrypt
+        exp_alerts:
+          - exp_labels: { namespace: prod, service: cg, job: config-guardian, instance: a, severity: critical }
+            exp_annotations:
+              summary: 'a cannot decrypt 3 stored values.'
+              description: 'Its SECRETS_KEYS lacks a key or has a different value for it. Reads of configs with these secrets fail on this node.'
+              runbook_url: docs/runbook.md#configguardiancannotdecrypt
+  - name: 'reports keys that keep differing, and not a rolling restart'
+    interval: 1m
+    input_series:
+      - series: 'config_guardian_encryption_key_mismatch{job="config-guardian",namespace="prod",service="cg",instance="a"}'
+        values: '0x4 1x20'
+      - series: 'config_guardian_encryption_key_mismatch{job="config-guardian",namespace="prod",service="cg",instance="b"}'
+        values: '0x4 1x5 0x14'
+    alert_rule_test:
+      - eval_time: 14m
+        alertname: ConfigGuardianKeyMismatch
+      - eval_time: 15m
+        alertname: ConfigGuardianKeyMismatch
+        exp_alerts:
+          - exp_labels: { namespace: prod, service: cg, job: config-guardian, instance: a, severity: warning }
+            exp_annotations:
+              summary: 'a has other SECRETS_KEYS than another member.'
+              description: 'A key is missing or has a different value on some nodes, so it is not used for a rotation or a first secret.'
+              runbook_url: docs/runbook.md#configguardiankeymismatch
   - name: 'tells a database that is away, and not that of a node that starts'
     interval: 1m
     input_series:

@@ -127,6 +127,10 @@ tests:
         values: '4000000000x90'
       - series: 'config_guardian_certificate_refused{job="config-guardian",namespace="prod",service="cg",instance="a",use="api"}'
         values: '0x90'
+      - series: 'config_guardian_undecryptable_values{job="config-guardian",namespace="prod",service="cg",instance="a"}'
+        values: '0x90'
+      - series: 'config_guardian_encryption_key_mismatch{job="config-guardian",namespace="prod",service="cg",instance="a"}'
+        values: '0x90'
       - series: 'config_guardian_log_time_ahead_seconds{job="config-guardian",namespace="prod",service="cg",instance="a"}'
         values: '0x90'
     alert_rule_test:
@@ -186,6 +190,10 @@ tests:
         alertname: ConfigGuardianCertificateExpiresSoon
       - eval_time: 80m
         alertname: ConfigGuardianCertificateRefused
+      - eval_time: 80m
+        alertname: ConfigGuardianCannotDecrypt
+      - eval_time: 80m
+        alertname: ConfigGuardianKeyMismatch
       - eval_time: 80m
         alertname: ConfigGuardianLogTimeAhead
       - eval_time: 80m

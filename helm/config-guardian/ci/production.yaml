@@ -3,6 +3,7 @@ image:
   digest: sha256:0000000000000000000000000000000000000000000000000000000000000000
 imagePullSecrets: [{ name: registry }]
 secret: { existingSecret: config-guardian-secrets }
+secretsKeys: true
 jwtSecrets: true
 passwordPeppers: true
 config: { LOG_LEVEL: info, TRUST_PROXY: 'true', REQUIRE_HTTPS: 'true', RATE_LIMIT_ADMIN: 600, AUTH_RULES: strict }

@@ -1,4 +1,5 @@
 secret: { existingSecret: config-guardian-secrets }
+secretsKeys: true
 replicas:
   {
     enabled: true,

@@ -1,1 +1,2 @@
 secret: { existingSecret: config-guardian-secrets, providerClass: config-guardian-secrets }
+secretsKeys: true

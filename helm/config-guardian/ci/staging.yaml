@@ -1,4 +1,5 @@
 secret: { existingSecret: config-guardian-secrets }
+secretsKeys: true
 serviceMonitor: { enabled: true, labels: { release: prometheus } }
 prometheusRule: { enabled: true, labels: { release: prometheus } }
 dashboards: { enabled: true }

@@ -98,6 +98,24 @@ groups:
           summary: '{{ $labels.instance }} sees {{ $value }} members with another state at the same index.'
           description: 'The copies of the data differ. The minority has stopped serving; without a majority all have.'
           runbook_url: docs/runbook.md#configguardianstatediffers
+      - alert: ConfigGuardianCannotDecrypt
+        expr: config_guardian_undecryptable_values{job="config-guardian"} > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ $labels.instance }} cannot decrypt {{ $value }} stored values.'
+          description: 'Its SECRETS_KEYS lacks a key or has a different value for it. Reads of configs with these secrets fail on this node.'
+          runbook_url: docs/runbook.md#configguardiancannotdecrypt
+      - alert: ConfigGuardianKeyMismatch
+        expr: config_guardian_encryption_key_mismatch{job="config-guardian"} == 1
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }} has other SECRETS_KEYS than another member.'
+          description: 'A key is missing or has a different value on some nodes, so it is not used for a rotation or a first secret.'
+          runbook_url: docs/runbook.md#configguardiankeymismatch
       - alert: ConfigGuardianDatabaseDown
         expr: |-
           config_guardian_persister_connected{job="config-guardian"} == 0

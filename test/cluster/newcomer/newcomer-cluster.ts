@@ -35,7 +35,7 @@ export class NewcomerCluster implements RotatedCluster<Server> {
    * certificates of this authority.
    */
   know(): void {
-    const shared = ['cluster-secret', 'admin-password', 'jwt-secrets', 'password-peppers'];
+    const shared = ['cluster-secret', 'admin-password', 'jwt-secrets', 'password-peppers', 'secrets-keys'];
     this.shown.know(...shared.map((name) => this.secret(name)));
     for (const { number } of this.nodes) this.#knowKeys(number);
     trust(this.secret('api-ca.crt'));

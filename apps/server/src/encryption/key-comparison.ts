@@ -8,6 +8,7 @@ import type { Environment } from '../common/settings/env';
 import { sharedSecrets } from '../common/settings/shared-secrets';
 import { CommandRegistry } from '../consensus/command.registry';
 import { ConsensusNode } from '../consensus/consensus-node';
+import { handOverLeadership } from '../consensus/hand-over';
 import { PeerNetwork } from '../consensus/peers/peer-network';
 import { chooseKey, describeSilence, exclusionOf, mismatchOf } from './key-agreement.rules';
 import type { ClusterKeys, KeyReport } from './key-agreement.rules';
@@ -20,6 +21,7 @@ const intervalMs = 2_000;
 /** Until the node has caught up and compared its keys once. It is not ready before that. */
 const startIntervalMs = 50;
 const timeoutMs = 1_000;
+const handOverMs = 5_000;
 /** A report outlives a few missed responses, so that readiness does not flap. */
 const reportTtlMs = 10_000;
 /** The cluster version from which every member reports its keys. */
@@ -126,6 +128,7 @@ export class KeyComparison implements OnModuleInit, OnApplicationBootstrap, OnMo
 
   async #compareAndSchedule(): Promise<void> {
     await this.compare();
+    if (this.own.isExcluded && !this.#isStopped) await this.#handOver();
     if (this.#isStopped) return;
     this.#timer = setTimeout(() => void this.#compareAndSchedule(), this.#cluster ? intervalMs : startIntervalMs);
     this.#timer.unref();
@@ -146,6 +149,16 @@ export class KeyComparison implements OnModuleInit, OnApplicationBootstrap, OnMo
     this.#cluster = { reports, members, isUpgrading: this.node.machine.state.clusterVersion < reportedSince };
     this.keyring.choice = chooseKey(this.#cluster, own);
     this.#log(mismatchOf(this.#cluster, own));
+  }
+
+  /** The leader sends webhooks and renews SSO sessions, so it has to be a node that can decrypt. */
+  async #handOver(): Promise<void> {
+    const { role, voters } = this.node.log.status();
+    if (role !== 'leader') return;
+    const to = voters.find((nodeId) => this.#received.has(nodeId) && !this.statusOf(nodeId).isExcluded);
+    if (to === undefined) return;
+    this.logger.warn(`encryption keys: handing leadership to ${to}`);
+    await handOverLeadership(this.node.log, { to, timeoutMs: handOverMs }, this.logger);
   }
 
   async #ask(nodeId: string): Promise<void> {

@@ -1,0 +1,144 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { connect } from '../../libs/client/src';
+import { eventually } from '../support/eventually';
+import { itUnless } from '../support/lacking';
+import { fastDirectory } from '../support/postgres-directory';
+import { buildRelease, withoutRelease } from './builds/released-build';
+import { withReplicas } from './database-engine/with-replicas';
+import type { ClusterNode } from './processes/cluster-node';
+import type { ClusterOfProcesses, ClusterOptions } from './processes/cluster-of-processes';
+import { withCluster } from './processes/cluster-of-processes';
+import { SecretProject, untilKeyCheck } from './secrets/key-probes';
+
+const key = (kid: string): string => `${kid}:${kid.repeat(32)}`;
+const [a, b, mistyped] = [key('a'), key('b'), `${key('a')}x`];
+const variables = { SECRETS_KEYS: a, LOG_LEVEL: 'info' };
+
+type Work = (cluster: ClusterOfProcesses) => Promise<void>;
+const engines: Readonly<Record<string, (options: Partial<ClusterOptions>, work: Work) => Promise<void>>> = {
+  raft: (options, work) => withCluster({ size: 3, ...options }, work),
+  database: (options, work) => withReplicas(work, options),
+};
+
+/** Restarts the node with these keys, and waits until it responds, ready or not. */
+async function restart(node: ClusterNode, keys: string): Promise<void> {
+  await node.stop();
+  await node.spawn({ SECRETS_KEYS: keys });
+  await eventually(`${node.id} is up`, () =>
+    fetch(`${node.url}/health`).then(
+      ({ ok }) => ok,
+      () => false,
+    ),
+  );
+}
+
+const threeOf = ({ nodes }: ClusterOfProcesses) => nodes as [ClusterNode, ClusterNode, ClusterNode];
+const metricsOf = async ({ url }: ClusterNode): Promise<string> => (await fetch(`${url}/metrics`)).text();
+
+describe.each(Object.entries(engines))('SECRETS_KEYS with CONSENSUS=%s', (_engine, run) => {
+  it('a node with a mistyped key reports it, and neither breaks nor blocks the others', () =>
+    run({ variables, variablesOf: (id) => ({ READ_WORKERS: id === 'node-3' ? '1' : '0' }) }, async (cluster) => {
+      const project = await SecretProject.create(cluster);
+      const [one, two, wrong] = threeOf(cluster);
+      await restart(wrong, mistyped);
+      expect(await project.put(wrong, 'poison')).toMatchObject({ status: 503, body: { code: 'secrets-key-missing' } });
+      expect(await project.put(one, 'second')).toMatchObject({ status: 200 });
+      const reads = await Promise.all([one, two, wrong].map((node) => project.read(node)));
+      expect(reads).toEqual(['second', 'second', 'secrets-key-missing']);
+
+      const problem = 'Cannot decrypt 1 secret (key "a" has a different value)';
+      await eventually('it is unready', async () => (await untilKeyCheck(wrong, problem)) === 503);
+      await cluster.logged(wrong, /"level":(50|"error").*Cannot decrypt 1 secret/);
+      expect(await metricsOf(wrong)).toMatch(/^config_guardian_undecryptable_values 1$/m);
+      await eventually('a healthy node shows it', async (seen) => {
+        const { members = [] } = (await cluster.status(one)) ?? {};
+        const shown = seen(JSON.stringify(members.find(({ id }) => id === wrong.id) ?? null));
+        return shown.includes('"status":"cannot-decrypt"');
+      });
+      expect(await untilKeyCheck(one, 'Keys in use: "a"')).toBe(200);
+
+      // Only the leader sends webhooks and renews SSO sessions, which need the key too.
+      await cluster.admin.send(one.url, 'POST', '/v1/cluster/leader/transfer', { body: { to: wrong.id } });
+      await cluster.logged(wrong, 'handing leadership to');
+      await eventually('a healthy node leads', async () => (await cluster.leader()) !== wrong);
+
+      const warnings: string[] = [];
+      const options = { apiKey: project.apiKey, app: 'shop', warn: (message: string) => void warnings.push(message) };
+      const service = await connect({ ...options, urls: [wrong.url], keys: ['db', 'flags'] });
+      await cluster.admin.do('PUT', `/v1/projects/${project.id}/configs/flags`, { content: 2, expectedVersion: 1 });
+      await eventually('its client follows the other config', () => service.get('flags') === 2);
+      expect([service.status.unavailable, warnings[0]]).toEqual([['db'], expect.stringContaining('cannot serve db')]);
+      await restart(wrong, a);
+      await eventually('the client recovers', () => service.has('db') && service.get('db') === 'second');
+      await service.close();
+    }));
+
+  it('a leader that gets a new key first waits for the others before it re-encrypts', () =>
+    run({ variables }, async (cluster) => {
+      const project = await SecretProject.create(cluster);
+      const [first, ...others] = threeOf(cluster);
+      await restart(first, `${b},${a}`);
+      await first.untilReady();
+      await cluster.admin.do('POST', '/v1/cluster/leader/transfer', { to: first.id });
+      expect(await project.put(first, 'second')).toMatchObject({ status: 200 });
+      expect(await Promise.all(others.map((node) => project.read(node)))).toEqual(['second', 'second']);
+      expect(await untilKeyCheck(first, 'Key "b" is missing on node-2, node-3')).toBe(200);
+      expect(await metricsOf(first)).toMatch(/^config_guardian_encryption_key_mismatch 1$/m);
+      for (const node of others) {
+        await restart(node, `${b},${a}`);
+        await node.untilReady();
+      }
+      await untilKeyCheck(first, 'Keys in use: "b".');
+      await restart(first, b);
+      expect(await project.read(first)).toBe('second');
+    }));
+});
+
+it('a read replica that is down postpones a rotation, and a member that is down blocks no write', () =>
+  withCluster({ size: 3, variables }, async (cluster) => {
+    const project = await SecretProject.create(cluster);
+    const voters = threeOf(cluster);
+    const [one, two, three] = voters;
+    const replica = await cluster.add('node-4', { CLUSTER_JOIN: one.raftAddress, CLUSTER_ROLE: 'learner' });
+    await replica.start();
+    await replica.stop();
+    for (const node of voters) {
+      await restart(node, `${b},${a}`);
+      await node.untilReady();
+    }
+    expect(await untilKeyCheck(one, 'Key "b" is not confirmed by node-4 ')).toBe(200);
+    await three.kill();
+    await restart(two, `${b},${a}`);
+    expect(await project.put(two, 'second')).toMatchObject({ status: 200 });
+    await replica.start();
+    expect(await project.read(replica)).toBe('second');
+    await three.start({ SECRETS_KEYS: `${b},${a}` });
+    await restart(replica, `${b},${a}`);
+    await untilKeyCheck(replica, 'Keys in use: "b".');
+  }));
+
+itUnless(withoutRelease('0.3.0'), 'a rolling upgrade from 0.3.0 keeps secrets readable and writable', async () => {
+  const directory = mkdtempSync(join(fastDirectory(), 'config-guardian-keys-'));
+  try {
+    const entry = buildRelease('0.3.0', directory);
+    await withCluster({ size: 3, variables, entryOf: () => entry }, async (cluster) => {
+      const project = await SecretProject.create(cluster);
+      const [first] = threeOf(cluster);
+      first.runs(undefined);
+      await restart(first, mistyped);
+      await untilKeyCheck(first, 'Cannot decrypt 1 secret');
+      expect(await project.put(first, 'poison')).toMatchObject({ status: 503 });
+      for (const node of cluster.nodes) {
+        node.runs(undefined);
+        await restart(node, `${b},${a}`);
+        await node.untilReady();
+        expect(await project.put(node, node.id)).toMatchObject({ status: 200 });
+        for (const reader of cluster.nodes) expect(await project.read(reader)).toBe(node.id);
+      }
+      await untilKeyCheck(first, 'Keys in use: "b".');
+    });
+  } finally {
+    rmSync(directory, { recursive: true, force: true });
+  }
+});
