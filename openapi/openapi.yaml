@@ -25803,6 +25803,10 @@ components:
             - type: string
             - type: number
             - type: boolean
+        isCut:
+          type: boolean
+          example: false
+          description: The values are left out, because the dry run of an import or promotion would exceed MAX_RESPONSE_BYTES.
       required:
         - pointer
         - kind
@@ -26692,11 +26696,19 @@ components:
             - type: string
             - type: number
             - type: boolean
+        combines:
+          type: integer
+          example: 12000
+          description: Set if the config has too many overrides to list (more than 10,000, or more than fit into MAX_RESPONSE_BYTES). This entry then covers the whole content, and the field counts the overrides in it.
         key:
           type: string
           pattern: ^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$
           maxLength: 255
           example: database.primary
+        isCut:
+          type: boolean
+          example: false
+          description: The values are left out, because the response would exceed MAX_RESPONSE_BYTES.
       required:
         - pointer
         - key
@@ -26755,6 +26767,10 @@ components:
             - type: string
             - type: number
             - type: boolean
+        combines:
+          type: integer
+          example: 12000
+          description: Set if the config has too many overrides to list (more than 10,000, or more than fit into MAX_RESPONSE_BYTES). This entry then covers the whole content, and the field counts the overrides in it.
       required:
         - pointer
     PageOfChangesetDto:
@@ -27292,10 +27308,14 @@ components:
           type: boolean
           example: false
         errors:
-          description: Empty when the content is valid.
+          description: Empty when the content is valid. At most 100.
           type: array
           items:
             $ref: "#/components/schemas/ContentErrorDto"
+        hasMoreErrors:
+          type: boolean
+          example: true
+          description: Set if the content has more errors than are listed.
       required:
         - valid
         - errors
@@ -27537,7 +27557,7 @@ components:
         isCut:
           type: boolean
           example: false
-          description: "A value is longer than 1,000 characters and left out: the revision of the config has it."
+          description: A value is longer than 1,000 characters and left out, or the pointer is longer than 256 and shortened. The revision of the config has both.
       required:
         - pointer
         - kind
@@ -28245,6 +28265,10 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/BrokenConfigDto"
+        hasMoreBreaks:
+          type: boolean
+          example: true
+          description: Set if more configs would break than are listed.
         checked:
           type: integer
           example: 12
@@ -29529,6 +29553,10 @@ components:
           type: array
           items:
             type: string
+        ownValuesCombined:
+          type: integer
+          example: 12000
+          description: 'Set if there are too many overrides to list (more than 10,000, or more than fit into MAX_RESPONSE_BYTES): their number. `ownValues` is then `[""]`, the whole content.'
       required:
         - version
         - schema

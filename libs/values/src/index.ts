@@ -1,7 +1,7 @@
 export { canonicalText } from './json/canonical-text';
 export { compareDecimals, decimalOf, decimalText, isExactNumber, isMultiple, isWhole } from './json/decimal';
 export type { Decimal } from './json/decimal';
-export { indentJson } from './json/indent-json';
+export { indentedPieces, indentJson } from './json/indent-json';
 export { isSameJsonValue } from './json/json-equality';
 export { appendToken, escapeToken, pointerOf, tokensOf, unescapeToken, valueAt } from './json/json-pointer';
 export { firstPlace, malformedAt, MalformedJson, placeIn, requireGrammar } from './json/json-scanner';

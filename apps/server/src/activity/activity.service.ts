@@ -22,6 +22,7 @@ import { placeOfProject, requireProject } from '../projects/project.rules';
 import { projects } from '../projects/projects.table';
 import { actorName } from '../roles/actor-name.rules';
 import { requireMember } from '../roles/roles.permissions';
+import { reject } from '../common/problems/rejected';
 import type { ActivityDto, ActivityItemDto, ActivityQuery } from './activity.dto';
 import type { MadeChange } from './made-changes';
 import { madeChangesAt } from './made-changes';
@@ -91,6 +92,7 @@ export class ActivityService {
         group.flatMap(({ first }) => first.flatMap((item) => [item, { ...item, version: item.previousVersion }])),
       );
       for (const change of group) {
+        if (context.deadline.isOver) reject('timeout');
         shown.push(await this.#present(change, versions, context));
         await slices.next();
       }
@@ -127,7 +129,7 @@ export class ActivityService {
     for (const item of items) {
       const [before, after] = [versions({ ...item, version: item.previousVersion }), versions(item)];
       const contents = [before?.content ?? null, after?.content ?? null] as const;
-      const found = firstDifferences(await this.configHistory.changes(...contents, longestDifference), room);
+      const found = firstDifferences(await this.configHistory.changes(...contents, longestDifference), contents, room);
       room -= found.changes.length;
       hasMore ||= found.hasMore;
       shown.push({ ...item, changes: found.changes });

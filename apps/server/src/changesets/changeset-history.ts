@@ -20,6 +20,7 @@ import { actorName } from '../roles/actor-name.rules';
 import { requireMember } from '../roles/roles.permissions';
 import type { NamedSchemaDto } from '../schemas/named-schema';
 import { namedSchema } from '../schemas/named-schema';
+import { ResponseBudget } from '../common/http/response-budget';
 import { ChangesetItemEntity } from './changeset-item.entity';
 import { ChangesetEntity } from './changeset.entity';
 import { projectsOf } from './changeset.rules';
@@ -138,10 +139,14 @@ export class ChangesetHistory {
   async get(id: string, context: RequestContext): Promise<ChangesetAnswer<ShownItem>> {
     const { isPartial: _isPartial, ...changeset } = await this.find(id, context);
     const items: ShownItem[] = [];
-    let room = this.environment.maxResponseBytes;
+    const budget = new ResponseBudget(this.environment.maxResponseBytes);
     for (const { before, after, baseBefore: _baseBefore, ...item } of changeset.items) {
-      const changes = await this.configHistory.changes(before?.content ?? null, after?.content ?? null, room);
-      room = Math.max(0, room - changes.text.length);
+      const changes = await this.configHistory.changes(
+        before?.content ?? null,
+        after?.content ?? null,
+        budget.remaining,
+      );
+      budget.spend(changes);
       const { state } = this.consensus;
       const previousSchema = before && namedSchema(state, before);
       const schema = after && after.operation !== 'delete' ? namedSchema(state, after) : null;

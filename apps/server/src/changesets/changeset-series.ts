@@ -3,13 +3,14 @@ import { Deadline } from '../common/deadline';
 import type { RequestContext } from '../common/http/request-context';
 import { JsonText } from '@config-guardian/values';
 import { requireRoomForEmergency } from '../approvals/change-request.rules';
-import { mostErrors } from '../common/problems/input-errors';
+import { ErrorList } from '../common/problems/input-errors';
 import type { InputError } from '../common/problems/rejected';
 import { describeErrors, reject, Rejected } from '../common/problems/rejected';
 import { ENVIRONMENT } from '../common/settings/env';
 import type { Environment } from '../common/settings/env';
 import { mapInSlices } from '../common/slices';
 import { ConsensusService } from '../consensus/consensus.service';
+import { ResponseBudget } from '../common/http/response-budget';
 import type { ChangesetAnswer } from './changeset-history';
 import { answerOf, ChangesetHistory, withAuthor } from './changeset-history';
 import type { AttemptedItem, DryRunItem } from './dry-run-item';
@@ -38,8 +39,6 @@ export interface WantedSeries {
   /** Called when all items are valid, before the first one is written. */
   readonly prepare?: () => Promise<void>;
 }
-
-const notAllChecked = { message: 'and maybe more: what follows was not checked' };
 
 /**
  * Changes any number of configs: all are checked first, then written as consecutive changesets, each atomic and no larger
@@ -94,17 +93,19 @@ export class ChangesetSeries {
    * The changesets that `write` would make, and what is wrong with their items. Values that would make the answer longer
    * than MAX_RESPONSE_BYTES are left out.
    */
-  async dryRun(wanted: WantedSeries, context: RequestContext): Promise<readonly DryRunAnswer[]> {
+  async dryRun(
+    wanted: WantedSeries,
+    context: RequestContext,
+    budget = new ResponseBudget(this.environment.maxResponseBytes),
+  ): Promise<readonly DryRunAnswer[]> {
     this.consensus.requireUnderstood(applyChangeset);
     const results: DryRunItem[] = [];
     const sizes: number[] = [];
-    let room = this.environment.maxResponseBytes;
     for await (const [item, pointer] of withPointers(wanted)) {
       const attempted = this.#attempt(wanted, item, context);
-      const one = await this.writer.dryRunOne(item, pointer, room, this.#inTime(context), attempted);
-      const told = one.item.changes.text.length <= room ? one.item : withoutValues(one.item);
-      room = Math.max(0, room - told.changes.text.length);
-      results.push(told);
+      const one = await this.writer.dryRunOne(item, pointer, budget, this.#inTime(context), attempted);
+      const isShort = one.item.changes.text === '[]';
+      results.push(isShort || budget.trySpend(one.item.changes) ? one.item : withoutValues(one.item));
       sizes.push(one.bytes);
     }
     const { title, note } = wanted;
@@ -131,7 +132,7 @@ export class ChangesetSeries {
     { isRequest }: { readonly isRequest: boolean },
   ): Promise<readonly number[]> {
     const sizes: number[] = [];
-    const errors: InputError[] = [];
+    const errors = new ErrorList();
     let first: Rejected | undefined;
     const projectIds = new Set<string>();
     for await (const [item, pointer] of withPointers(wanted)) {
@@ -146,13 +147,11 @@ export class ChangesetSeries {
       } catch (error) {
         const refusal = refusalIn(error);
         first ??= refusal;
-        errors.push(...errorsAt(pointer, refusal));
-        if (errors.length < mostErrors) continue;
-        errors.splice(mostErrors - 1, Infinity, notAllChecked);
-        break;
+        errors.addAll(errorsAt(pointer, refusal));
+        if (errors.isFull) reject(first.code, { errors: errors.toUnfinishedArray() });
       }
     }
-    if (first) reject(first.code, { errors });
+    if (first) reject(first.code, { errors: errors.toArray() });
     return sizes;
   }
 
@@ -204,7 +203,7 @@ const kinds = { create: 'added', update: 'changed', rollback: 'changed', delete:
 
 const withoutValues = (item: DryRunItem): DryRunItem => ({
   ...item,
-  changes: new JsonText(JSON.stringify([{ pointer: '', kind: kinds[item.operation] }])),
+  changes: new JsonText(JSON.stringify([{ pointer: '', kind: kinds[item.operation], isCut: true }])),
 });
 
 /** A changeset counts its own items; the caller knows them by their places in the whole series. */

@@ -18,6 +18,8 @@ import type { Executed } from '../consensus/consensus.service';
 import { proposeChecked } from '../schemas/checked-proposal';
 import { protectionOf } from '../projects/protection.rules';
 import { namedSchema } from '../schemas/named-schema';
+import { ResponseBudget } from '../common/http/response-budget';
+import { limitErrors } from '../common/problems/input-errors';
 import type { ChangesetItem } from './changeset.rules';
 import { changesNothing, commandOf, holdLastVersion, lastVersionOf, requireBase } from './changeset.rules';
 import { bytesOf, requireFitting } from './changeset-size';
@@ -101,12 +103,12 @@ export class ChangesetWriter {
     this.#requireRoles(items, context);
     const results: DryRunItem[] = [];
     let bytes = 0;
-    let room = this.environment.maxResponseBytes;
+    const budget = new ResponseBudget(this.environment.maxResponseBytes);
     for (const [place, item] of items.entries()) {
       if (context.deadline.isOver) reject('timeout');
       const attempted = this.attempt(item, context, emergency);
-      const one = await this.dryRunOne(item, `/items/${place}`, room, context, attempted);
-      room = Math.max(0, room - one.item.changes.text.length);
+      const one = await this.dryRunOne(item, `/items/${place}`, budget, context, attempted);
+      budget.spend(one.item.changes);
       requireFitting(items.length, (bytes += one.bytes));
       results.push(one.item);
       await setImmediate();
@@ -212,11 +214,14 @@ export class ChangesetWriter {
     return undefined;
   }
 
-  /** What the item would change, or what is wrong with it: pointers begin with `pointer`. */
+  /**
+   * What the item would change, or what is wrong with it: pointers begin with `pointer`. Its errors are charged to the
+   * budget; the caller charges its changes.
+   */
   async dryRunOne(
     item: WantedChange,
     pointer: string,
-    room: number,
+    budget: ResponseBudget,
     context: RequestContext,
     attempted?: Promise<AttemptedItem>,
   ): Promise<DryRunOfItem> {
@@ -236,13 +241,13 @@ export class ChangesetWriter {
         newSchema = schema,
         refusal,
       } = await (attempted ?? this.attempt(item, context));
-      const changes = await this.history.changes(replaced, content, room);
+      const changes = await this.history.changes(replaced, content, budget.remaining);
       const errors = refusal ? errorsAt(pointer, refusal) : [];
       return { bytes, item: { ...about, schema: newSchema, version, changes, errors } };
     } catch (error) {
       const refusal = refusalIn(error);
       if (refusal.code === 'schema-changed') throw refusal;
-      const errors = errorsAt(pointer, refusal);
+      const errors = budget.fitErrors(pointer, limitErrors(errorsAt(pointer, refusal)));
       return { bytes: 0, item: { ...about, version: null, changes: new JsonText('[]'), errors } };
     }
   }

@@ -10,7 +10,6 @@ import { ConsensusService } from '../consensus/consensus.service';
 import { ChangesetHistory } from './changeset-history';
 import type { ChangesetAnswer, ItemWithRevisions } from './changeset-history';
 import { answerOf, withAuthor } from './changeset-history';
-import { requireFitting } from './changeset-size';
 import { ChangesetWriter } from './changeset-writer';
 import type { WantedChangeset } from './changeset-writer';
 import { projectsOf } from './changeset.rules';
@@ -45,7 +44,6 @@ export class ChangesetsService {
 
   async create(dto: CreateChangesetDto, context: RequestContext): Promise<ChangesetAnswer | DryRunAnswer> {
     this.consensus.requireUnderstood(applyChangeset);
-    requireFitting(dto.items.length, 0);
     const { title, note, emergency } = dto;
     const items = await wantedChanges(dto.items);
     return this.#make({ title, note: note || null, reverts: null, emergency, items }, dto, context);

@@ -5,6 +5,7 @@ import { reject } from '../common/problems/rejected';
 import { ENVIRONMENT } from '../common/settings/env';
 import type { Environment } from '../common/settings/env';
 import { ConsensusService } from '../consensus/consensus.service';
+import { ResponseBudget } from '../common/http/response-budget';
 import { limits } from './changeset-size';
 import { ChangesetWriter } from './changeset-writer';
 import { applyChangeset } from './commands/apply-changeset.command';
@@ -39,8 +40,9 @@ export class ProposedChanges {
     for await (const item of changes) {
       if (context.deadline.isOver) reject('timeout');
       if (items.length === limits.items) return { items, preview, hasMore: true };
-      const room = Math.max(0, maxResponseBytes - answerBytes);
-      const one = await this.writer.dryRunOne(item, `/items/${items.length}`, room, context);
+      const budget = new ResponseBudget(Math.max(0, maxResponseBytes - answerBytes));
+      budget.spend(item);
+      const one = await this.writer.dryRunOne(item, `/items/${items.length}`, budget, context);
       logBytes += one.bytes;
       answerBytes += Buffer.byteLength(jsonText([item, one.item]));
       const isFull = logBytes > limits.bytes || answerBytes > maxResponseBytes;

@@ -7,6 +7,7 @@ import { Slices } from '../common/slices';
 import type { ConfigName } from '../configs/checked-changes';
 import type { MayHaveBase } from '../configs/config-base.rules';
 import type { RevisionOperation } from '../configs/config-revision.entity';
+import { requireFitting } from './changeset-size';
 import { ChangesetItemRequestDto } from './changesets.dto';
 
 /** What comes from the database or a file is canonical text, and parsed only while it is checked. */
@@ -50,6 +51,7 @@ const pipe = new StrictValidationPipe();
 
 /** Parses the items of a request. Rejects with all errors, and if two items name the same config. */
 export async function wantedChanges(items: readonly unknown[]): Promise<readonly WantedChange[]> {
+  requireFitting(items.length, 0);
   const errors: InputError[] = [];
   const places = new Map<string, number>();
   const slices = new Slices();

@@ -12,6 +12,7 @@ import { environmentOf } from '../projects/environment.rules';
 import { actorName } from '../roles/actor-name.rules';
 import { projectRole } from '../roles/roles.permissions';
 import { namedSchema } from '../schemas/named-schema';
+import type { ResponseBudget } from '../common/http/response-budget';
 import type { ComparedSideDto } from './comparison.dto';
 
 /** One side of a comparison. */
@@ -91,6 +92,7 @@ export class ComparedSides {
     { projectId, parentId, moment }: ComparedSide,
     config: ConfigThen,
     contents: SideContents | undefined,
+    budget: ResponseBudget,
     context: RequestContext,
   ): Promise<ComparedSideDto> {
     const { state } = this.consensus;
@@ -104,12 +106,20 @@ export class ComparedSides {
     return {
       ...{ ...about, baseVersion },
       ...(!moment && { isOlder }),
-      ...(contents && { ownValues: await this.#ownValues(config, contents) }),
+      ...(contents && (await this.#ownValues(config, contents, budget))),
     };
   }
 
-  async #ownValues(config: ConfigThen, contents: SideContents): Promise<readonly string[]> {
-    const { kept } = await this.texts.merge({ base: contents.baseOf(config), own: contents.of(config) });
-    return kept.map(({ pointer }) => pointer);
+  async #ownValues(
+    config: ConfigThen,
+    contents: SideContents,
+    budget: ResponseBudget,
+  ): Promise<Pick<ComparedSideDto, 'ownValues' | 'ownValuesCombined'>> {
+    const texts = { base: contents.baseOf(config), own: contents.of(config) };
+    const { kept } = await this.texts.merge({ ...texts, maxBytes: budget.remaining });
+    const ownValues = kept.map(({ pointer }) => pointer);
+    budget.spend(ownValues);
+    const ownValuesCombined = kept[0]?.combines;
+    return { ownValues, ...(ownValuesCombined !== undefined && { ownValuesCombined }) };
   }
 }

@@ -60,6 +60,14 @@ export class ComparedSideDto {
       'JSON pointers of the values that an environment has of its own, where `changes` are shown. A promotion from here leaves them here. Only if you have a role in its project.',
   })
   readonly ownValues?: readonly string[];
+
+  @ApiPropertyOptional({
+    type: 'integer',
+    example: 12_000,
+    description:
+      'Set if there are too many overrides to list (more than 10,000, or more than fit into MAX_RESPONSE_BYTES): their number. `ownValues` is then `[""]`, the whole content.',
+  })
+  readonly ownValuesCombined?: number;
 }
 
 const side = { type: ComparedSideDto, nullable: true };

@@ -16,6 +16,7 @@ import { ConfigsThen } from '../configs/past/configs-then';
 import type { KeyThen } from '../configs/past/keys-then';
 import { firstOf, keysThen, sideBySide } from '../configs/past/keys-then';
 import { ConsensusService } from '../consensus/consensus.service';
+import { ResponseBudget } from '../common/http/response-budget';
 import type { ComparedSide, SideContents } from './compared-sides';
 import { ComparedSides } from './compared-sides';
 import type { ComparedConfigDto, CompareQuery } from './comparison.dto';
@@ -114,10 +115,12 @@ export class ComparisonService {
     context: RequestContext,
   ): Promise<ComparedConfig> {
     const [before, after] = [one.contents.of(left), other.contents.of(right)];
-    const changes = await this.history.changes(before, after, this.environment.maxResponseBytes);
+    const budget = new ResponseBudget(this.environment.maxResponseBytes);
+    const changes = await this.history.changes(before, after, budget.remaining);
+    budget.spend(changes);
     const differs = changes.text !== '[]' || left?.schemaId !== right?.schemaId;
     const present = (config: ConfigThen | undefined, { side, contents }: typeof one) =>
-      config ? this.sides.present(side, config, differs ? contents : undefined, context) : null;
+      config ? this.sides.present(side, config, differs ? contents : undefined, budget, context) : null;
     return { key, differs, left: await present(left, one), right: await present(right, other), changes };
   }
 }

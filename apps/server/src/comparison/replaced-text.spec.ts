@@ -29,8 +29,8 @@ describe('replacing a text in a content', () => {
       { p: { $secret: 'old' }, q: 'new' },
     ],
     ['in what only looks like a reference', { $secret: 'old', b: 1 }, 'old', 'new', { $secret: 'new', b: 1 }],
-  ])('changes it %s', (_where, content, find, replace, expected) => {
-    expect(JSON.parse(String(inText(content, find, replace)))).toEqual(expected);
+  ])('changes it %s', async (_where, content, find, replace, expected) => {
+    expect(JSON.parse(String(await inText(content, find, replace)))).toEqual(expected);
   });
 
   it.each<[string, unknown, string, string]>([
@@ -41,15 +41,16 @@ describe('replacing a text in a content', () => {
     ['a number by a text', 80, '80', 'eighty'],
     ['words of JSON', [true, null], 'true', 'false'],
     ['another case', 'OLD', 'old', 'new'],
-  ])('leaves %s', (_what, content, find, replace) => {
-    expect(inText(content, find, replace)).toBeUndefined();
+  ])('leaves %s', async (_what, content, find, replace) => {
+    expect(await inText(content, find, replace)).toBeUndefined();
   });
 
-  it('stops before a content grows beyond all limits', () => {
-    expect(inText('a'.repeat(1_000), 'a', 'b'.repeat(1_000))).toBeNull();
+  it('stops before a content grows beyond all limits', async () => {
+    expect(await inText('a'.repeat(1_000), 'a', 'b'.repeat(1_000))).toBeNull();
+    expect(await inText(Array(1_000).fill(1), '1', '2'.repeat(1_000))).toBeNull();
   });
 
-  it('does what a walk through the parsed value would do', () => {
+  it('does what a walk through the parsed value would do', async () => {
     const text = fc.string({ unit: fc.constantFrom(...'ab":\\{}1 é$'), maxLength: 6 });
     const content = fc.letrec((tie) => ({
       value: fc.oneof(
@@ -70,11 +71,11 @@ describe('replacing a text in a content', () => {
       if (typeof value !== 'object' || value === null) return value;
       return Object.fromEntries(Object.entries(value).map(([name, each]) => [name, walked(each, find, replace)]));
     };
-    fc.assert(
-      fc.property(content, text, text, (value, find, replace) => {
+    await fc.assert(
+      fc.asyncProperty(content, text, text, async (value, find, replace) => {
         fc.pre(find !== '');
         const stored = canonicalText(value as JsonValue);
-        const found = replacedText(stored, { find, replace }, Infinity) ?? stored;
+        const found = (await replacedText(stored, { find, replace }, Infinity)) ?? stored;
         expect(JSON.parse(found)).toEqual(walked(JSON.parse(stored), find, replace));
       }),
       { numRuns: 2_000 },

@@ -1,3 +1,5 @@
+import { Slices } from '../common/slices';
+
 /** Strings and numbers of a canonical text. Everything else in it is punctuation, or true, false and null. */
 const tokens = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 const number = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/;
@@ -14,25 +16,29 @@ export interface Replacement {
  * new one is a number too. Names of members stay, and so do references to secrets. Undefined if nothing changes, null if
  * the result would be longer than `mostCharacters`.
  */
-export function replacedText(
+export async function replacedText(
   content: string,
   { find, replace }: Replacement,
   mostCharacters: number,
-): string | null | undefined {
+): Promise<string | null | undefined> {
   const isNumber = number.test(find) && number.test(replace);
   const written = JSON.stringify(find).slice(1, -1);
-  let characters = content.length;
-  const replaced = content.replace(tokens, (token, at: number) => {
-    if (characters > mostCharacters) return token;
-    if (!token.startsWith('"')) return isNumber && token === find ? replace : token;
+  const slices = new Slices();
+  let [replaced, from, characters] = ['', 0, content.length];
+  for (const { 0: token, index: at } of content.matchAll(tokens)) {
+    if (slices.isOver) await slices.next();
     const end = at + token.length;
-    const isReference = content[end] === '}' && content.endsWith(reference, at);
-    if (content[end] === ':' || isReference || !token.includes(written)) return token;
-    const text = JSON.parse(token) as string;
-    const times = text.split(find).length - 1;
-    characters += times * (replace.length - find.length);
-    return characters > mostCharacters ? token : JSON.stringify(text.replaceAll(find, () => replace));
-  });
-  if (characters > mostCharacters) return null;
+    const isString = token.startsWith('"');
+    if (isString ? !token.includes(written) : !isNumber || token !== find) continue;
+    const isReference = isString && content[end] === '}' && content.endsWith(reference, at);
+    if (content[end] === ':' || isReference) continue;
+    const parts = isString ? (JSON.parse(token) as string).split(find) : ['', ''];
+    // Counted before the result is built: it can be a thousand times as long as the content.
+    characters += (parts.length - 1) * (replace.length - find.length);
+    if (characters > mostCharacters) return null;
+    replaced += content.slice(from, at) + (isString ? JSON.stringify(parts.join(replace)) : replace);
+    from = end;
+  }
+  replaced += content.slice(from);
   return replaced === content ? undefined : replaced;
 }

@@ -56,7 +56,7 @@ export class ReplacementsService {
         const search = new ConfigSearch(() => this.consensus.state, { q: dto.find }, foundAtOnce, deadline);
         await search.lookIn({ projectId, prefix: '', after });
         for (const { key, version: expectedVersion, content } of search.found) {
-          const replaced = replacedText(content, dto, this.environment.maxContentBytes);
+          const replaced = await replacedText(content, dto, this.environment.maxContentBytes);
           if (replaced === null)
             reject('payload-too-large', `${key} would become longer than MAX_CONTENT_BYTES allows.`);
           if (replaced !== undefined)

@@ -9,9 +9,10 @@ import { environmentOf } from '../projects/environment.rules';
 import { projectRole } from '../roles/roles.permissions';
 import { schemaName } from '../schemas/named-schema';
 import { SchemaChecks } from '../schemas/schema-checks';
-import type { Verdict } from '../schemas/validation/validation.types';
 import { CheckedSecrets, hidingValues } from '../secrets/checked-secrets';
 import { versionsIn } from '../secrets/secret.rules';
+import type { LimitedVerdict } from '../schemas/limit-verdict';
+import { limitVerdict } from '../schemas/limit-verdict';
 import { ConfigHistory } from './config-history';
 import { requireRoomForUse } from './secrets/secret-uses';
 import type { CheckedContent } from './config.rules';
@@ -44,11 +45,12 @@ export class CheckedChanges {
   }
 
   /** Whether the config could have this content. Nothing is stored. */
-  verdict({ projectId, key }: ConfigName, content: JsonValue): Promise<Verdict> {
+  async verdict({ projectId, key }: ConfigName, content: JsonValue): Promise<LimitedVerdict> {
     const { schemaId } = requireConfig(this.consensus.state, projectId, key);
-    return this.secrets.verdict(projectId, this.checks.contentText(content), (text) =>
+    const verdict = await this.secrets.verdict(projectId, this.checks.contentText(content), (text) =>
       this.checks.verdict(schemaId, text),
     );
+    return limitVerdict(verdict);
   }
 
   async creation({ projectId, key }: ConfigName, schemaId: string, content: SerializedContent) {
@@ -90,7 +92,7 @@ export class CheckedChanges {
   async #check(place: ConfigName, schemaId: string, { value, text }: SerializedContent): Promise<CheckedContent> {
     const filled = this.secrets.fill(place.projectId, text);
     if (!filled) return { schemaId, content: text, closure: await this.checks.requireValid(schemaId, value) };
-    requireRoomForUse(this.consensus.state, place, Object.keys(versionsIn(filled)), text.length);
+    await requireRoomForUse(this.consensus.state, place, Object.keys(versionsIn(filled)), text.length);
     const check = this.checks.requireValid(schemaId, new JsonText(filled.text));
     return { schemaId, content: text, closure: await hidingValues(text, check), secrets: filled.secrets };
   }

@@ -15,6 +15,7 @@ import { History } from '../consensus/history';
 import { actorName } from '../roles/actor-name.rules';
 import { namedSchema, schemaName } from '../schemas/named-schema';
 import { presentContent, versionPage } from '../schemas/version-page';
+import { toPage } from '../common/http/page';
 import { ConfigRevisionEntity } from './config-revision.entity';
 import type { DiffQuery, RevisionItemDto, RevisionsQuery } from './config-revisions.dto';
 import { lastChangeOf } from './config.rules';
@@ -47,7 +48,16 @@ export class ConfigHistory implements OnModuleDestroy {
       items.push({ ...item, ...(await this.#changed(contents.get(item.version - 1), contents.get(item.version))) });
       await slices.next();
     }
-    return { ...page, items };
+    if (query.content === 'false') return { ...page, items };
+    // The page was sized without the changes.
+    const limits = { limit: query.limit, maxBytes: this.environment.maxResponseBytes };
+    const fitting = toPage(
+      items,
+      limits,
+      (item) => item,
+      ({ version }) => [version],
+    );
+    return { items: fitting.items, nextCursor: fitting.nextCursor ?? page.nextCursor };
   }
 
   /** The contents of these versions and of the one before them, without those that are too long to compare for a list. */
@@ -74,7 +84,7 @@ export class ConfigHistory implements OnModuleDestroy {
     after: string | null | undefined,
   ): Promise<Pick<RevisionItemDto, 'changes' | 'hasMoreChanges'>> {
     if (before === undefined || after === undefined) return {};
-    const found = firstDifferences(await this.changes(before, after, longestDifference), mostShown);
+    const found = firstDifferences(await this.changes(before, after, longestDifference), [before, after], mostShown);
     return { changes: found.changes, hasMoreChanges: found.hasMore };
   }
 

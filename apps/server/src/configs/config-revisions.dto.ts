@@ -139,12 +139,20 @@ export class ChangeDto {
 
   @AnyJson({ required: false, description: 'Not with removed.', example: 5433 })
   readonly after?: JsonValue;
+
+  @ApiPropertyOptional({
+    example: false,
+    description:
+      'The values are left out, because the dry run of an import or promotion would exceed MAX_RESPONSE_BYTES.',
+  })
+  readonly isCut?: boolean;
 }
 
-export class ShownChangeDto extends ChangeDto {
+export class ShownChangeDto extends OmitType(ChangeDto, ['isCut']) {
   @ApiProperty({
     example: false,
-    description: 'A value is longer than 1,000 characters and left out: the revision of the config has it.',
+    description:
+      'A value is longer than 1,000 characters and left out, or the pointer is longer than 256 and shortened. The revision of the config has both.',
   })
   readonly isCut: boolean;
 }

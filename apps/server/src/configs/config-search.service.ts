@@ -110,7 +110,7 @@ export class ConfigSearchService {
       const missing = words.missingIn([config.key, ...this.#namesOf(config.projectId, context)]);
       if (missing.length > 0) room -= config.content.length;
       if (room < 0) break;
-      values.set(config, valuesWith(config.content, missing));
+      values.set(config, await valuesWith(config.content, missing));
       await slices.next();
     }
     return values;

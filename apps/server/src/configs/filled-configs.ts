@@ -1,4 +1,3 @@
-import { tokensOf } from '@config-guardian/values';
 import { Rejected } from '../common/problems/rejected';
 import type { ConsensusService } from '../consensus/consensus.service';
 import { findDeletedProject } from '../projects/deleted-project.rules';
@@ -57,9 +56,9 @@ export class FilledConfigs {
 
   #withoutLost(config: ConfigEntity, { schemaId, bundle: { root, references } }: ChangedSchema): Part | undefined {
     const { content, lost } = this.secrets.fillOthers(config);
-    const members = placesOfSecrets(config.content)
+    const members = [...placesOfSecrets(config.content)]
       .filter(({ name }) => lost.has(name))
-      .map(({ pointer }) => tokensOf(pointer)?.[0]);
+      .map(({ topLevel }) => topLevel?.toString());
     const { content: before } = requireSchema(this.consensus.state, schemaId);
     const named = members.filter((member) => member !== undefined);
     const text = named.length < members.length ? undefined : withoutRulesFor(named, before, root.text);

@@ -1,9 +1,10 @@
-import { appendToken, isJsonArray, isJsonObject, jsonText, parseStored, sliceWhole } from '@config-guardian/values';
-import type { JsonValue } from '@config-guardian/values';
+import { sliceWhole } from '@config-guardian/values';
+import { endOfToken, findValues, stringAt } from '../common/json/shortened-pointers';
+import { Slices } from '../common/slices';
 
 /** A value in which a search has found something, as people read it. */
 export interface FoundValue {
-  /** JSON pointer into the content. */
+  /** JSON pointer into the content, shortened if it is long. */
   readonly pointer: string;
   readonly text: string;
 }
@@ -17,15 +18,16 @@ const before = 60;
 export const withoutCase = (text: string): string => text.normalize('NFC').toLowerCase();
 
 /** The values that have these words, or whose names have them: as few as show them all. */
-export function valuesWith(content: string, words: readonly string[]): readonly FoundValue[] {
+export async function valuesWith(content: string, words: readonly string[]): Promise<readonly FoundValue[]> {
   const found: FoundValue[] = [];
-  const whole = words.length > 0 ? parseStored(content) : null;
+  const slices = new Slices();
   let missing = words.map(withoutCase);
   while (missing.length > 0 && found.length < mostValues) {
     let [best, most] = [undefined as FoundValue | undefined, 0];
-    for (const leaf of leavesOf(whole, '')) {
+    for (const leaf of leavesOf(content)) {
       const hits = weigh(leaf, missing);
       if (hits > most) [best, most] = [leaf, hits];
+      if (slices.isOver) await slices.next();
     }
     if (!best) break;
     const { pointer, text } = best;
@@ -42,10 +44,13 @@ function weigh({ pointer, text }: FoundValue, words: readonly string[]): number 
 }
 
 /** Everything that has no values in it, in the order of the content. */
-function* leavesOf(value: JsonValue, pointer: string): Generator<FoundValue> {
-  const parts = isJsonArray(value) ? [...value.entries()] : isJsonObject(value) ? Object.entries(value) : [];
-  if (parts.length === 0) yield { pointer, text: typeof value === 'string' ? value : jsonText(value) };
-  for (const [name, part] of parts) yield* leavesOf(part, appendToken(pointer, String(name)));
+function* leavesOf(content: string): Generator<FoundValue> {
+  const isContainer = (at: number): boolean => content[at] === '{' || content[at] === '[';
+  const isLeaf = (at: number): boolean => !isContainer(at) || content[at + 1] === '}' || content[at + 1] === ']';
+  for (const { at, pointer } of findValues(content, isLeaf)) {
+    const end = isContainer(at) ? at + 2 : endOfToken(content, at);
+    yield { pointer, text: content[at] === '"' ? stringAt(content, at, end) : content.slice(at, end) };
+  }
 }
 
 function excerpt(text: string, words: readonly string[]): string {

@@ -65,6 +65,9 @@ export class ImpactDto {
   @ApiProperty({ type: [BrokenConfigDto], description: 'Configs that would no longer be valid; the first 100.' })
   readonly breaks: readonly BrokenConfigDto[];
 
+  @ApiPropertyOptional({ example: true, description: 'Set if more configs would break than are listed.' })
+  readonly hasMoreBreaks?: boolean;
+
   @ApiProperty({
     type: 'integer',
     example: 12,

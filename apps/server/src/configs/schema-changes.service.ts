@@ -64,13 +64,14 @@ export class SchemaChangesService {
     schemaId: string,
     content: JsonValue,
     context: RequestContext,
-  ): Promise<Omit<Impact, 'brokenCount'> & Pick<WrittenSchema, 'warnings'>> {
+  ): Promise<Omit<Impact, 'brokenCount'> & Pick<WrittenSchema, 'warnings'> & { readonly hasMoreBreaks?: true }> {
     const schema = requireSchema(this.consensus.state, schemaId);
     const inspected = await this.checks.requireStorable(content, schema);
     const affected = await this.impacts.findAffected(schema, this.checks.schemaText(content), inspected);
     const audience = this.#audienceOf(context, { content, inspected, affected });
-    const { breaks, checked, hidden } = await this.impacts.checkAll(affected, context.deadline, audience);
-    return { breaks, checked, hidden, warnings: inspected.warnings };
+    const { breaks, brokenCount, checked, hidden } = await this.impacts.checkAll(affected, context.deadline, audience);
+    const more = brokenCount > breaks.length && { hasMoreBreaks: true as const };
+    return { breaks, ...more, checked, hidden, warnings: inspected.warnings };
   }
 
   async update(

@@ -13,7 +13,6 @@ import { candidateOf, inContent, SchemaChecks } from '../schemas/schema-checks';
 import type { SchemaEntity } from '../schemas/schema.entity';
 import { SchemaValidator } from '../schemas/validation/schema-validator';
 import { withoutValues } from '../secrets/checked-secrets';
-import { placesOfSecrets } from '../secrets/secret-references';
 import { SecretValues } from '../secrets/secret-values';
 import type { SchemaBundle, ValidationError } from '../schemas/validation/validation.types';
 import type { ConfigEntity } from './config.entity';
@@ -219,5 +218,5 @@ export class SchemaImpact {
 /** They quote no secret. */
 function errorsOf({ content, secrets }: ConfigEntity, errors: readonly ValidationError[]): readonly ValidationError[] {
   const all = errors.map(inContent);
-  return secrets ? withoutValues(placesOfSecrets(content), all) : all;
+  return secrets ? withoutValues(content, all) : all;
 }

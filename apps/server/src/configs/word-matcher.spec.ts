@@ -25,17 +25,17 @@ describe('a search for words', () => {
     expect(new WordMatcher('check timeout', 'key').matches(checkout)).toBe(false);
   });
 
-  it('shows the values that have the words, a value before a name', () => {
+  it('shows the values that have the words, a value before a name', async () => {
     const content = '{"db":{"host":"a","pool":1},"texts":["Café","db"],"long":"' + 'x'.repeat(500) + 'needle"}';
-    expect(valuesWith(content, ['POOL', 'db'])).toEqual([{ pointer: '/db/pool', text: '1' }]);
-    expect(valuesWith(content, ['db'])).toEqual([{ pointer: '/texts/1', text: 'db' }]);
-    expect(valuesWith(content, ['cafe\u0301', '1'])).toEqual([
+    expect(await valuesWith(content, ['POOL', 'db'])).toEqual([{ pointer: '/db/pool', text: '1' }]);
+    expect(await valuesWith(content, ['db'])).toEqual([{ pointer: '/texts/1', text: 'db' }]);
+    expect(await valuesWith(content, ['cafe\u0301', '1'])).toEqual([
       { pointer: '/db/pool', text: '1' },
       { pointer: '/texts/0', text: 'Café' },
     ]);
-    const text = valuesWith(content, ['needle'])[0]?.text ?? '';
+    const text = (await valuesWith(content, ['needle']))[0]?.text ?? '';
     expect(text).toMatch(/^…x+needle$/);
     expect(text.length).toBeLessThan(202);
-    expect(valuesWith(content, ['nowhere'])).toEqual([]);
+    expect(await valuesWith(content, ['nowhere'])).toEqual([]);
   });
 });

@@ -6,6 +6,7 @@ import { baseVersionOf } from '../configs/config-base.rules';
 import type { ConfigEntity } from '../configs/config.entity';
 import { isStillVersion } from '../configs/config.rules';
 import type { StateView } from '../consensus/state/state';
+import { ErrorList } from '../common/problems/input-errors';
 import type { PlannedConfig, WantedPromotion } from './promotion-plan';
 import { planPromotion, sourceVersionOf } from './promotion-plan';
 import { ExpectedConfigDto } from './promotions.dto';
@@ -14,25 +15,26 @@ const pipe = new StrictValidationPipe();
 
 /** Parses what a request took from a dry run. Rejects with all errors, and if a key appears twice. */
 export async function expectedConfigs(items: readonly unknown[]): Promise<readonly ExpectedConfigDto[]> {
-  const errors: InputError[] = [];
+  const errors = new ErrorList();
   const expected: ExpectedConfigDto[] = [];
   const places = new Map<string, number>();
   const slices = new Slices();
   for (const [place, item] of items.entries()) {
+    if (errors.isFull) reject('validation-failed', { errors: errors.toUnfinishedArray() });
     const pointer = `/expected/${place}`;
     try {
       const config = pipe.transform(item, { type: 'body', metatype: ExpectedConfigDto }) as ExpectedConfigDto;
       const other = places.get(config.key);
-      if (other !== undefined) errors.push({ pointer, message: `names the same config as /expected/${other}` });
+      if (other !== undefined) errors.add({ pointer, message: `names the same config as /expected/${other}` });
       places.set(config.key, place);
       expected.push(config);
     } catch (error) {
       if (!(error instanceof Rejected) || !error.detail.errors) throw error;
-      errors.push(...error.detail.errors.map((one) => ({ ...one, pointer: `${pointer}${one.pointer ?? ''}` })));
+      errors.addAll(error.detail.errors.map((one) => ({ ...one, pointer: `${pointer}${one.pointer ?? ''}` })));
     }
     await slices.next();
   }
-  if (errors.length > 0) reject('validation-failed', { errors });
+  if (!errors.isEmpty) reject('validation-failed', { errors: errors.toArray() });
   return expected;
 }
 
@@ -47,16 +49,18 @@ export async function planExpected(
   expected: readonly ExpectedConfigDto[],
 ): Promise<readonly PlannedConfig[]> {
   const plan = new Map((await planPromotion(state, wanted)).map((planned) => [planned.key, planned]));
-  const errors: InputError[] = [];
+  const errors = new ErrorList();
+  const slices = new Slices();
   const chosen: PlannedConfig[] = [];
   for (const [place, config] of expected.entries()) {
     const { key, baseVersion, previousVersion } = config;
     const planned = plan.get(key);
     if (planned?.sourceVersion === baseVersion && isStillOwn(planned.own, previousVersion)) chosen.push(planned);
     else if (planned || baseVersionOf(state, { projectId: wanted.environmentId, key }) !== baseVersion)
-      errors.push({ pointer: `/expected/${place}`, ...differenceOf(state, wanted, config, planned) });
+      errors.add({ pointer: `/expected/${place}`, ...differenceOf(state, wanted, config, planned) });
+    await slices.next();
   }
-  if (errors.length > 0) reject('version-conflict', { errors });
+  if (!errors.isEmpty) reject('version-conflict', { errors: errors.toArray() });
   return chosen;
 }
 

@@ -32,6 +32,7 @@ export class PromotedChanges {
   async *of(
     plan: readonly PlannedConfig[],
     { environmentId, parentId }: { readonly environmentId: string; readonly parentId: string },
+    maxOverrideBytes?: number,
   ): AsyncGenerator<PromotedConfig, void> {
     for (const group of inGroups(plan, most, ({ own }) => own?.content.length ?? 0)) {
       const wanted = group.flatMap(({ key, sourceVersion, baseVersion }) => [
@@ -39,12 +40,17 @@ export class PromotedChanges {
         ...(baseVersion === null ? [] : [[key, baseVersion] as const]),
       ]);
       const versions = await this.versions.read(parentId, wanted);
-      for (const planned of group) yield await this.#promote(planned, environmentId, versions);
+      for (const planned of group) yield await this.#promote(planned, environmentId, versions, maxOverrideBytes);
       await setImmediate();
     }
   }
 
-  async #promote(planned: PlannedConfig, projectId: string, versions: VersionsOfProject): Promise<PromotedConfig> {
+  async #promote(
+    planned: PlannedConfig,
+    projectId: string,
+    versions: VersionsOfProject,
+    maxBytes: number | undefined,
+  ): Promise<PromotedConfig> {
     const { key, sourceVersion, own, isNamed } = planned;
     const source = versions(key, sourceVersion);
     const base = versions(key, planned.baseVersion);
@@ -58,7 +64,7 @@ export class PromotedChanges {
       return { ...untouched, change: { operation: 'create', schemaId, content: new JsonText(now), ...place } };
     }
     if (now === before && (now === null || source?.schemaId === base?.schemaId)) return untouched;
-    const { content, kept, ended } = await this.texts.merge({ base: before, parent: now, own: own.content });
+    const { content, kept, ended } = await this.texts.merge({ base: before, parent: now, own: own.content, maxBytes });
     const told = { key, kept, ended };
     const expectedVersion = own.version;
     if (content === null) return { ...told, change: { operation: 'delete', expectedVersion, ...place } };

@@ -105,11 +105,25 @@ export class OverrideDto {
 
   @AnyJson({ required: false, description: 'Of the parent; left out when only the environment has it.', example: 5 })
   readonly parentValue?: JsonValue;
+
+  @ApiPropertyOptional({
+    type: 'integer',
+    example: 12_000,
+    description:
+      'Set if the config has too many overrides to list (more than 10,000, or more than fit into MAX_RESPONSE_BYTES). This entry then covers the whole content, and the field counts the overrides in it.',
+  })
+  readonly combines?: number;
 }
 
 export class OverrideOfConfigDto extends OverrideDto {
   @ApiProperty(key)
   readonly key: string;
+
+  @ApiPropertyOptional({
+    example: false,
+    description: 'The values are left out, because the response would exceed MAX_RESPONSE_BYTES.',
+  })
+  readonly isCut?: boolean;
 }
 
 @ApiExtraModels(ChangesetDto, ChangesetDryRunDto)

@@ -5,8 +5,8 @@ import { ChangesetSeries } from '../changesets/changeset-series';
 import type { DryRunAnswer } from '../changesets/changesets.service';
 import type { WantedChange } from '../changesets/wanted-change';
 import type { RequestContext } from '../common/http/request-context';
-import { escapeToken } from '@config-guardian/values';
-import { mapInSlices } from '../common/slices';
+import { escapeToken, JsonText } from '@config-guardian/values';
+import { mapInSlices, Slices } from '../common/slices';
 import { Rejected, reject } from '../common/problems/rejected';
 import { ENVIRONMENT } from '../common/settings/env';
 import type { Environment } from '../common/settings/env';
@@ -18,17 +18,19 @@ import type { EnvironmentEntity } from '../projects/environment.entity';
 import { environmentOf } from '../projects/environment.rules';
 import { environments } from '../projects/projects.table';
 import { projectRole } from '../roles/roles.permissions';
+import { ResponseBudget } from '../common/http/response-budget';
+import { ErrorList } from '../common/problems/input-errors';
+import type { OverrideOfConfig } from './override-report';
+import { OverrideReport } from './override-report';
 import { createEnvironment } from './commands/create-environment.command';
 import { expectedConfigs, planExpected } from './expected-configs';
 import type { PromoteDto } from './promotions.dto';
-import type { OverrideText, OverrideView } from './merge/merge-texts';
+import type { OverrideView } from './merge/merge-texts';
 import { viewOf } from './merge/merge-texts';
 import { TextMerge } from './merge/text-merge';
 import { PromotedChanges } from './promoted-changes';
 import type { PlannedConfig, WantedPromotion } from './promotion-plan';
 import { planPromotion, sourceVersionOf } from './promotion-plan';
-
-type OverrideOfConfig = OverrideView & { readonly key: string };
 
 export interface PromotionAnswer {
   readonly changesets: readonly (ChangesetAnswer | DryRunAnswer)[];
@@ -53,12 +55,14 @@ export class PromotionsService {
     const finished = await this.series.findFinished(context);
     if (finished) return { changesets: finished, kept: [], ended: [] };
     const expected = dto.expected && (await expectedConfigs(dto.expected));
-    const wanted = this.#resolve(projectId, dto, context);
+    const wanted = await this.#resolve(projectId, dto, context);
     const { state } = this.consensus;
     const plan = await (expected ? planExpected(state, wanted, expected) : planPromotion(state, wanted));
-    let report = new OverrideReport(this.settings.maxResponseBytes);
+    // Shared by the overrides and the changes of a dry run. A real promotion walks the plan twice.
+    const budget = new ResponseBudget(this.settings.maxResponseBytes);
+    let report = new OverrideReport(budget);
     const walk = (): AsyncGenerator<WantedChange> => {
-      report = new OverrideReport(this.settings.maxResponseBytes);
+      report = new OverrideReport(dto.dryRun ? budget : new ResponseBudget(this.settings.maxResponseBytes));
       return this.#walk(plan, wanted, report);
     };
     const series = {
@@ -70,7 +74,9 @@ export class PromotionsService {
       pointerOf: ({ key }: WantedChange) => `/configs/${escapeToken(key)}`,
     };
     const changesets = dto.dryRun
-      ? await mapInSlices(await this.series.dryRun(series, context), (changeset) => this.#markEnds(changeset, wanted))
+      ? await mapInSlices(await this.series.dryRun(series, context, budget), (changeset) =>
+          this.#markEnds(changeset, wanted),
+        )
       : await this.series.write(series, context);
     return { changesets, kept: report.kept, ended: report.ended };
   }
@@ -91,10 +97,10 @@ export class PromotionsService {
     context: RequestContext,
   ): Promise<AsyncIterable<WantedChange>> {
     const shown = expected && (await expectedConfigs(expected));
-    const wanted = this.#resolve(projectId, dto, context);
+    const wanted = await this.#resolve(projectId, dto, context);
     const { state } = this.consensus;
     const plan = await (shown ? planExpected(state, wanted, shown) : planPromotion(state, wanted));
-    return { [Symbol.asyncIterator]: () => this.#walk(plan, wanted, new OverrideReport(0)) };
+    return { [Symbol.asyncIterator]: () => this.#walk(plan, wanted) };
   }
 
   /** Lists the differences between the config and the parent's version that it is based on. */
@@ -107,7 +113,9 @@ export class PromotionsService {
     const baseVersion = baseVersionOf(state, { projectId, key });
     const versions = await this.versions.read(parentId, baseVersion === null ? [] : [[key, baseVersion]]);
     const base = versions(key, baseVersion)?.content ?? null;
-    return (await this.texts.merge({ base, own: content })).kept.map(viewOf);
+    const budget = new ResponseBudget(this.settings.maxResponseBytes);
+    budget.spend([new JsonText(content), new JsonText(base ?? 'null')]);
+    return (await this.texts.merge({ base, own: content, maxBytes: budget.remaining })).kept.map(viewOf);
   }
 
   #environment(projectId: string): EnvironmentEntity {
@@ -117,26 +125,28 @@ export class PromotionsService {
   async *#walk(
     plan: readonly PlannedConfig[],
     wanted: WantedPromotion,
-    report: OverrideReport,
+    report?: OverrideReport,
   ): AsyncGenerator<WantedChange, void> {
-    for await (const { key, change, kept, ended } of this.changes.of(plan, wanted)) {
-      report.add(key, kept, ended);
+    for await (const { key, change, kept, ended } of this.changes.of(plan, wanted, this.settings.maxResponseBytes)) {
+      report?.add(key, kept, ended);
       if (change) yield change;
     }
   }
 
-  #resolve(environmentId: string, { from, keys }: PromoteDto, context: RequestContext): WantedPromotion {
+  async #resolve(environmentId: string, { from, keys }: PromoteDto, context: RequestContext): Promise<WantedPromotion> {
     const environment = this.#environment(environmentId);
     const { parentId } = environment;
     this.#requireViewer(parentId, context);
     const fromId = from === undefined || from === parentId ? parentId : this.#sibling(environment, from, context);
-    const wanted = { environmentId, parentId, fromId, keys: keys ?? null };
-    const errors = (keys ?? []).flatMap((key, place) =>
-      sourceVersionOf(this.consensus.state, wanted, key) === null
-        ? [{ pointer: `/keys/${place}`, message: `there is nothing of ${key} to promote` }]
-        : [],
-    );
-    if (errors.length > 0) reject('config-not-found', { errors });
+    const wanted = { environmentId, parentId, fromId, keys: keys ? [...new Set(keys)] : null };
+    const errors = new ErrorList();
+    const slices = new Slices();
+    for (const [place, key] of (keys ?? []).entries()) {
+      if (sourceVersionOf(this.consensus.state, wanted, key) === null)
+        errors.add({ pointer: `/keys/${place}`, message: `there is nothing of ${key} to promote` });
+      await slices.next();
+    }
+    if (!errors.isEmpty) reject('config-not-found', { errors: errors.toArray() });
     return wanted;
   }
 
@@ -166,29 +176,5 @@ export class PromotionsService {
       if (!(error instanceof Rejected && error.code === 'project-not-found')) throw error;
       reject('project-not-found', 'This reads the project that the environment belongs to, in which you have no role.');
     }
-  }
-}
-
-/** What a promotion tells of overrides. Values that would make the answer too long are left out. */
-class OverrideReport {
-  readonly kept: OverrideOfConfig[] = [];
-  readonly ended: OverrideOfConfig[] = [];
-  #room: number;
-
-  constructor(mostCharacters: number) {
-    this.#room = mostCharacters;
-  }
-
-  add(key: string, kept: readonly OverrideText[], ended: readonly OverrideText[]): void {
-    for (const override of kept) this.kept.push(this.#toView(key, override));
-    for (const override of ended) this.ended.push(this.#toView(key, override));
-  }
-
-  #toView(key: string, override: OverrideText): OverrideOfConfig {
-    const { pointer, value = '', parentValue = '' } = override;
-    const length = value.length + parentValue.length;
-    if (length > this.#room) return { key, pointer };
-    this.#room -= length;
-    return { key, ...viewOf(override) };
   }
 }

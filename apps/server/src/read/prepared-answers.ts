@@ -96,8 +96,9 @@ export class PreparedAnswers {
     const kept = this.#projects.get(revision) ?? this.#largeAnswers.get(revision)?.answer;
     if (kept) return kept;
     const all = rows();
-    const characters = all.reduce((sum, { content }) => sum + content.length, 0);
-    if (characters <= longestBody)
+    // Stops at the limit, because each access of a content fills in its secrets.
+    let characters = 0;
+    if (all.every(({ content }) => (characters += content.length) <= longestBody))
       return this.#projects.add(revision, etag, inOwnMemory(Buffer.concat([...projectPieces(head, all)])));
     const onGrown = (): void => {
       // The cache computes the size again only for a new object.

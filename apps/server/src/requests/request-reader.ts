@@ -25,6 +25,7 @@ import { actorName } from '../roles/actor-name.rules';
 import type { NamedSchemaDto } from '../schemas/named-schema';
 import { namedSchema } from '../schemas/named-schema';
 import { schemas } from '../schemas/schemas.table';
+import { ResponseBudget } from '../common/http/response-budget';
 import { openRequest } from './commands/open-request.command';
 import { visibleNote, withVisibleProblem } from './event-notes';
 import { wantedOf } from './request-contents';
@@ -109,13 +110,13 @@ export class RequestReader {
     context: RequestContext,
   ): Promise<readonly ShownItem[]> {
     const shown: ShownItem[] = [];
-    let room = this.environment.maxResponseBytes;
+    const budget = new ResponseBudget(this.environment.maxResponseBytes);
     for (const item of items) {
       const { projectId, key, operation, expectedVersion, content, schemaId } = item;
       const { state } = this.consensus;
       const before = replaced.find((row) => row.projectId === projectId && row.key === key);
-      const changes = await this.configHistory.changes(before?.content ?? null, content, room);
-      room = Math.max(0, room - changes.text.length - (content?.length ?? 0));
+      const changes = await this.configHistory.changes(before?.content ?? null, content, budget.remaining);
+      budget.spend([changes, new JsonText(content ?? 'null')]);
       const schema = schemaId === null ? undefined : state.of(schemas).get(schemaId);
       // Nobody has to look at it again because a secret has a new value.
       const currentVersion = isAsInVersion(state, item, expectedVersion) ? expectedVersion : lastVersionOf(state, item);
@@ -125,7 +126,7 @@ export class RequestReader {
         schema: schema ? { id: schema.id, name: schema.name, version: schema.version } : null,
         content: new JsonText(content ?? 'null'),
         changes,
-        errors: isWaiting ? await this.#errorsOf(item, shown.length, context) : [],
+        errors: isWaiting ? await this.#errorsOf(item, shown.length, budget, context) : [],
       });
       await setImmediate();
     }
@@ -133,8 +134,13 @@ export class RequestReader {
   }
 
   /** What the configs and schemas of now would refuse. That approvals are missing is no error of an item. */
-  async #errorsOf(item: RequestItemEntity, place: number, context: RequestContext): Promise<readonly InputError[]> {
-    const { item: tried } = await this.writer.dryRunOne(wantedOf(item), `/items/${place}`, 0, context);
+  async #errorsOf(
+    item: RequestItemEntity,
+    place: number,
+    budget: ResponseBudget,
+    context: RequestContext,
+  ): Promise<readonly InputError[]> {
+    const { item: tried } = await this.writer.dryRunOne(wantedOf(item), `/items/${place}`, budget, context);
     return tried.errors.filter(({ keyword }) => keyword !== 'approval-required');
   }
 

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { JsonText } from '@config-guardian/values';
+import { JsonText, shorten } from '@config-guardian/values';
 import { isAsInVersion } from '../changesets/changeset.rules';
 import type { WantedChange } from '../changesets/wanted-change';
 import type { RequestContext } from '../common/http/request-context';
@@ -9,6 +9,7 @@ import { ConfigHistory } from '../configs/config-history';
 import { configs } from '../configs/configs.table';
 import { ConsensusService } from '../consensus/consensus.service';
 import { TextMerge } from '../environments/merge/text-merge';
+import { ErrorList } from '../common/problems/input-errors';
 import { originOf, wantedOf } from './request-contents';
 import type { RequestItemEntity } from './request-item.entity';
 
@@ -23,15 +24,15 @@ export class RequestUpdates {
 
   /** Rejects with every place that somebody else has changed too: only a person can decide there. */
   async items(items: readonly RequestItemEntity[], context: RequestContext): Promise<readonly WantedChange[]> {
-    const errors: InputError[] = [];
+    const errors = new ErrorList();
     const updated: WantedChange[] = [];
     for (const [place, item] of items.entries()) {
       const isBehind = !isAsInVersion(this.consensus.state, item, item.expectedVersion);
       const change = isBehind ? await this.#update(item, context) : wantedOf(item);
-      if (Array.isArray(change)) errors.push(...change.map((each) => ({ ...each, pointer: `/items/${place}` })));
+      if (Array.isArray(change)) errors.addAll(change.map((each) => ({ ...each, pointer: `/items/${place}` })));
       else if (change) updated.push(change as WantedChange);
     }
-    if (errors.length > 0) reject('version-conflict', { errors });
+    if (!errors.isEmpty) reject('version-conflict', { errors: errors.toArray() });
     if (updated.length === 0) reject('request-not-ready', 'All that it would change is there already: withdraw it.');
     return updated;
   }
@@ -50,7 +51,7 @@ export class RequestUpdates {
     const { content: merged, kept } = await this.texts.merge({ base, parent: held.content, own: content });
     if (kept.length > 0)
       return kept.map(({ pointer }) => ({
-        message: `${key}${pointer} was changed by somebody else too: edit the request`,
+        message: `${shorten(key + pointer, 180)} was changed by somebody else too: edit the request`,
       }));
     if (merged === null || merged === held.content) return undefined;
     const place = { projectId, key, ...originOf(item) };

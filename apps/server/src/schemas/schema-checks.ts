@@ -6,6 +6,7 @@ import { canonicalText, isExactNumber, placesOfKept } from '@config-guardian/val
 import type { JsonValue } from '@config-guardian/values';
 import { Rejected, reject } from '../common/problems/rejected';
 import { ConsensusService } from '../consensus/consensus.service';
+import { mostErrors } from '../common/problems/input-errors';
 import { HeldSchemas } from './held-schemas';
 import type { SchemaCandidate, SchemaCandidates } from './schema-bundle';
 import { bundleOf, candidatesOf, SchemaCatalogue } from './schema-bundle';
@@ -59,9 +60,14 @@ export class SchemaChecks {
     return this.#text(content, this.environment.maxContentBytes, 'MAX_CONTENT_BYTES');
   }
 
+  /** Returns one error more than a response shows, so that `limitVerdict` can tell whether there are more. */
   async verdict(schemaId: string, content: JsonValue): Promise<Verdict> {
     this.contentText(content);
-    const { valid, errors } = await this.validator.validate(bundleOf(this.consensus.state, schemaId), content);
+    const { valid, errors } = await this.validator.validate(
+      bundleOf(this.consensus.state, schemaId),
+      content,
+      mostErrors + 1,
+    );
     return { valid, errors: errors.map(inContent) };
   }
 

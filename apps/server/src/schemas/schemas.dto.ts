@@ -185,6 +185,9 @@ export class VerdictDto {
   @ApiProperty({ example: false })
   readonly valid: boolean;
 
-  @ApiProperty({ type: [ContentErrorDto], description: 'Empty when the content is valid.' })
+  @ApiProperty({ type: [ContentErrorDto], description: 'Empty when the content is valid. At most 100.' })
   readonly errors: readonly ContentErrorDto[];
+
+  @ApiPropertyOptional({ example: true, description: 'Set if the content has more errors than are listed.' })
+  readonly hasMoreErrors?: boolean;
 }

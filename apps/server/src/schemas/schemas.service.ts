@@ -14,6 +14,7 @@ import { noteOf, commandFor } from '../consensus/command-note';
 import { aboutDeletion } from '../consensus/deletions/deletion.rules';
 import { History } from '../consensus/history';
 import { actorName } from '../roles/actor-name.rules';
+import { limitVerdict } from './limit-verdict';
 import { proposeChecked } from './checked-proposal';
 import { createSchema } from './commands/create-schema.command';
 import type { CreateSchemaCircle } from './commands/create-schema-circle.command';
@@ -155,7 +156,7 @@ export class SchemasService {
   }
 
   validate(schemaId: string, content: JsonValue) {
-    return this.checks.verdict(schemaId, content);
+    return this.checks.verdict(schemaId, content).then(limitVerdict);
   }
 
   #answer(schema: SchemaEntity): SchemaAnswer {

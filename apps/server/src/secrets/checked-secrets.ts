@@ -1,12 +1,11 @@
 import { Injectable } from '@nestjs/common';
 import { JsonText } from '@config-guardian/values';
-import type { SecretPlace } from '@config-guardian/values';
 import type { InputError } from '../common/problems/rejected';
 import { describeErrors, reject, Rejected } from '../common/problems/rejected';
-import { shortenError } from '../common/problems/input-errors';
+import { limitErrors, mostErrors } from '../common/problems/input-errors';
 import { ConsensusService } from '../consensus/consensus.service';
 import type { ValidationError, Verdict } from '../schemas/validation/validation.types';
-import { mayRefer, placesOfSecrets, secretsIn, withValues } from './secret-references';
+import { mayRefer, placesOfSecrets, referencesIn, secretsIn, withValues } from './secret-references';
 import { knowsSecrets, secretOf } from './secret.rules';
 import { SecretValues } from './secret-values';
 
@@ -29,15 +28,9 @@ export class CheckedSecrets {
   fill(projectId: string, content: string): FilledContent | undefined {
     const { state } = this.consensus;
     if (!mayRefer(content) || !knowsSecrets(state, projectId)) return undefined;
-    const versions = new Map<string, number>();
-    const missing: string[] = [];
-    for (const name of secretsIn(content)) {
-      const secret = secretOf(state, projectId, name);
-      if (secret) versions.set(name, secret.version);
-      else missing.push(name);
-    }
-    const errors = errorsOfMissing(content, missing);
+    const errors = limitErrors(this.#missingSecrets(projectId, content));
     if (errors.length > 0) reject('content-invalid', { detail: describeErrors(errors), errors });
+    const versions = secretsIn(content).map((name) => [name, secretOf(state, projectId, name)?.version] as const);
     return {
       text: this.values.fillText(state, projectId, content),
       secrets: JSON.stringify(Object.fromEntries(versions)),
@@ -55,26 +48,37 @@ export class CheckedSecrets {
   ): Promise<Verdict> {
     const { state } = this.consensus;
     if (!mayRefer(content) || !knowsSecrets(state, projectId)) return validate(new JsonText(content));
-    const { errors } = await validate(new JsonText(withValues(content, () => 'a secret')));
-    const places = new Set(placesOfSecrets(content).map(toldPointer));
-    const missing = secretsIn(content).filter((name) => !secretOf(state, projectId, name));
-    const all = [...errorsOfMissing(content, missing), ...errors.filter(({ pointer }) => !places.has(pointer))];
-    return { valid: all.length === 0, errors: all };
+    const checked = await validate(new JsonText(withValues(content, () => 'a secret')));
+    const secrets = secretsAt(content, checked.errors);
+    const errors: ValidationError[] = [];
+    for (const error of this.#missingSecrets(projectId, content)) if (errors.push(error) > mostErrors) break;
+    errors.push(...checked.errors.filter(({ pointer }) => !secrets.has(pointer)));
+    return { valid: errors.length === 0, errors };
+  }
+
+  /** An error for each reference to a secret that the project does not have. */
+  *#missingSecrets(projectId: string, content: string): Generator<ValidationError, void> {
+    const missing = new Set<string>();
+    for (const name of new Set(referencesIn(content)))
+      if (!secretOf(this.consensus.state, projectId, name)) missing.add(name);
+    if (missing.size === 0) return;
+    for (const { pointer, name } of placesOfSecrets(content)) {
+      if (!missing.has(name)) continue;
+      const message = `names the secret ${JSON.stringify(name)}, which is not here: put it first. Each environment has secrets of its own`;
+      yield { pointer: `/content${pointer}`, keyword: '$secret', message, missing: name };
+    }
   }
 }
 
-/** How errors of the validator name the place: it shortens long pointers. */
-const toldPointer = ({ pointer }: SecretPlace): string => `/content${shortenError({ pointer, message: '' }).pointer}`;
-
-const errorsOfMissing = (content: string, missing: readonly string[]): readonly ValidationError[] =>
-  placesOfSecrets(content)
-    .filter(({ name }) => missing.includes(name))
-    .map(({ pointer, name }) => ({
-      pointer: `/content${pointer}`,
-      keyword: '$secret',
-      message: `names the secret ${JSON.stringify(name)}, which is not here: put it first. Each environment has secrets of its own`,
-      missing: name,
-    }));
+/** The names of the secrets that these errors point to, by pointer. */
+function secretsAt(content: string, errors: readonly InputError[]): ReadonlyMap<string, string> {
+  const names = new Map<string, string>();
+  if (errors.length === 0) return names;
+  const wanted = new Set(errors.map(({ pointer = '' }) => pointer.slice('/content'.length)));
+  for (const { pointer, name } of placesOfSecrets(content))
+    if (wanted.has(pointer)) names.set(`/content${pointer}`, name);
+  return names;
+}
 
 /** Awaits a check of the content with its values. What it rejects with quotes none of them. */
 export async function hidingValues<Result>(content: string, check: Promise<Result>): Promise<Result> {
@@ -82,7 +86,7 @@ export async function hidingValues<Result>(content: string, check: Promise<Resul
     return await check;
   } catch (error) {
     if (!(error instanceof Rejected) || !error.detail.errors) throw error;
-    const errors = withoutValues(placesOfSecrets(content), error.detail.errors);
+    const errors = withoutValues(content, error.detail.errors);
     const [first] = errors;
     const detail = first && `${first.pointer?.replace(/^\/content/, '') || 'The content'} ${first.message}`;
     throw new Rejected(error.code, { ...error.detail, ...(detail !== undefined && { detail }), errors });
@@ -90,11 +94,8 @@ export async function hidingValues<Result>(content: string, check: Promise<Resul
 }
 
 /** A message about a secret says which rule its value breaks, and no more. */
-export function withoutValues<Error extends InputError>(
-  places: readonly SecretPlace[],
-  errors: readonly Error[],
-): readonly Error[] {
-  const names = new Map(places.map((place) => [toldPointer(place), place.name]));
+export function withoutValues<Error extends InputError>(content: string, errors: readonly Error[]): readonly Error[] {
+  const names = secretsAt(content, errors);
   return errors.map((error) => {
     const name = names.get(error.pointer ?? '');
     if (name === undefined) return error;

@@ -48,7 +48,7 @@ describe('references to secrets', () => {
         const content = canonicalText(value);
         const given = withValues(content, valueOf);
         expect(given).toBe(canonicalText(filled(parseStored(content))));
-        expect(new Set(placesOfSecrets(content).flatMap(({ name }) => name || []))).toEqual(
+        expect(new Set([...placesOfSecrets(content)].flatMap(({ name }) => name || []))).toEqual(
           new Set(secretsIn(content)),
         );
       }),

@@ -91,7 +91,7 @@ describe('the values of secrets', () => {
     expect(put('one-more')).toMatchObject({ status: 'rejected', code: 'too-many-secrets' });
   });
 
-  it('get no new one that would change more than two thousand configs at once, and a thousand is enough for one more', () => {
+  it('get no new one that would change more than two thousand configs at once, and a thousand is enough for one more', async () => {
     const { machine, put, secret } = aVault();
     put(1, 'one');
     addSchema(machine, 'any', { content: 'true' });
@@ -100,12 +100,12 @@ describe('the values of secrets', () => {
     const add = (key: number) => machine.run(createConfig, { ...about, key: `app-${key}` }, root);
     for (let key = 0; key < 999; key += 1) add(key);
     const one = { projectId: 'p1', key: 'one' };
-    expect(() => requireRoomForUse(machine.state, one, ['db'], 20)).not.toThrow();
+    await expect(requireRoomForUse(machine.state, one, ['db'], 20)).resolves.toBeUndefined();
     add(999);
-    expect(() => requireRoomForUse(machine.state, one, ['db'], 20)).toThrow(
+    await expect(requireRoomForUse(machine.state, one, ['db'], 20)).rejects.toThrow(
       '1000 configs refer to the secret db already',
     );
-    expect(() => requireRoomForUse(machine.state, { ...one, key: 'app-7' }, ['db'], 20)).not.toThrow();
+    await expect(requireRoomForUse(machine.state, { ...one, key: 'app-7' }, ['db'], 20)).resolves.toBeUndefined();
     for (let key = 1_000; key < 2_000; key += 1) add(key);
     put(2, 'two');
     expect(machine.state.of(configs).get('p1', 'app-999')).toMatchObject({ version: 2, secrets: '{"db":2}' });
@@ -115,7 +115,7 @@ describe('the values of secrets', () => {
     expect(secret().version).toBe(2);
   });
 
-  it('get no new one that would change more than 64 MiB of configs at once, and 16 MiB are enough for one more', () => {
+  it('get no new one that would change more than 64 MiB of configs at once, and 16 MiB are enough for one more', async () => {
     const { machine, put } = aVault();
     put(1, 'one');
     addSchema(machine, 'any', { content: 'true' });
@@ -124,13 +124,15 @@ describe('the values of secrets', () => {
     const about = { projectId: 'p1', schemaId: 'any', closure, content, secrets: '{"db":1}' };
     const add = (key: number) => machine.run(createConfig, { ...about, key: `app-${key}` }, root);
     for (let key = 0; key < 15; key += 1) add(key);
-    const room = (key: string, size: number) => () =>
+    const room = (key: string, size: number) =>
       requireRoomForUse(machine.state, { projectId: 'p1', key }, ['db'], size);
-    expect(room('one', 1_000_000)).not.toThrow();
-    expect(room('one', 2_000_000)).toThrow(/would have 17\d+ characters, and a new value changes 16777216 together/);
-    expect(room('app-7', 3_000_000)).toThrow('put its value under a second name too');
-    for (const size of [20, content.length]) expect(room('app-7', size)).not.toThrow();
-    expect(room('small', 10_000)).not.toThrow();
+    await expect(room('one', 1_000_000)).resolves.toBeUndefined();
+    await expect(room('one', 2_000_000)).rejects.toThrow(
+      /would have 17\d+ characters, and a new value changes 16777216 together/,
+    );
+    await expect(room('app-7', 3_000_000)).rejects.toThrow('put its value under a second name too');
+    for (const size of [20, content.length]) await expect(room('app-7', size)).resolves.toBeUndefined();
+    await expect(room('small', 10_000)).resolves.toBeUndefined();
     for (let key = 15; key < 65; key += 1) add(key);
     const value = { ...place, version: 2, sealed: 'a~', expectedVersion: null, checkedIndex: machine.index };
     expect(machine.attempt(putSecret, value, root)).toMatchObject({ status: 'rejected', code: 'too-many-secrets' });

@@ -10,7 +10,7 @@ import type { StateView } from '../consensus/state/state';
 import { Keyring } from '../encryption/keyring';
 import { purposeOf } from './encrypted-secrets';
 import type { SecretPlace } from './encrypted-secrets';
-import { withValues } from './secret-references';
+import { referencesIn, secretsIn, withValues } from './secret-references';
 import type { SecretEntity } from './secret.entity';
 import { secretPut } from './secret.events';
 import type { MayUseSecrets } from './secret.rules';
@@ -88,23 +88,42 @@ export class SecretValues {
     const kept = this.#filled.get(row);
     if (kept) return kept as Row;
     const versions = versionsIn(row);
-    const content = withValues(row.content, (name) =>
-      this.open(this.#secretOf(row.projectId, name, versions[name] ?? 0)),
+    const values = new Map(
+      secretsIn(row.content).map((name) => [name, this.open(this.#secretOf(row.projectId, name, versions[name] ?? 0))]),
     );
-    const filled = { ...row, content };
+    const filled = {
+      ...row,
+      // Built on each access and never stored: a config of a few hundred bytes can expand to a megabyte.
+      get content(): string {
+        return withValues(row.content, (name) => values.get(name) ?? '');
+      },
+    };
     this.#filled.set(row, filled);
     return filled;
   }
 
-  /** Undefined without the key: then the route says what is wrong. */
-  tryFill<Row extends Referring>(row: Row): Row | undefined {
+  /**
+   * Undefined without the key: then the route says what is wrong. Callers that store the result pass `maxGrowth`, and
+   * also get undefined if the values add more characters than that.
+   */
+  tryFill<Row extends Referring>(row: Row, maxGrowth?: number): Row | undefined {
     if (!row.secrets) return row;
     try {
-      return this.fill(row);
+      return maxGrowth !== undefined && this.#growsBeyond(row, maxGrowth) ? undefined : this.fill(row);
     } catch (error) {
       if (error instanceof Rejected) return undefined;
       throw error;
     }
+  }
+
+  #growsBeyond(row: Referring, maxGrowth: number): boolean {
+    const versions = versionsIn(row);
+    let growth = 0;
+    for (const name of referencesIn(row.content)) {
+      growth += this.open(this.#secretOf(row.projectId, name, versions[name] ?? 0)).length;
+      if (growth > maxGrowth) return true;
+    }
+    return false;
   }
 
   /** With an empty text in the place of each secret that this node has no key for. `lost`: the names of these. */

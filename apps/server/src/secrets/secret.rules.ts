@@ -18,8 +18,9 @@ export interface MayUseSecrets {
 export const versionsIn = ({ secrets: used }: MayUseSecrets): SecretVersions =>
   used ? (JSON.parse(used) as SecretVersions) : {};
 
+/** Searches the text instead of parsing it, because a config can use a thousand secrets. Names need no escapes. */
 export const usesSecret = (row: MayUseSecrets, name: string): boolean =>
-  Boolean(row.secrets) && Object.hasOwn(versionsIn(row), name);
+  secretNamePattern.test(name) && (row.secrets?.includes(`"${name}":`) ?? false);
 
 /** Undefined for a deleted one too. */
 export function secretOf(state: StateView, projectId: string, name: string): SecretEntity | undefined {

@@ -1,10 +1,11 @@
-import { isJsonObject, KeptNumber, pointerOf, requireGrammar } from '@config-guardian/values';
+import { isJsonObject, KeptNumber, pointerOf, requireGrammar, shorten } from '@config-guardian/values';
 import type { JsonValue, ParseLimits } from '@config-guardian/values';
 import { parseReceived } from '../common/json/received-json';
-import { mostErrors } from '../common/problems/input-errors';
+import { ErrorList } from '../common/problems/input-errors';
 import type { InputError } from '../common/problems/rejected';
 import { Rejected, reject } from '../common/problems/rejected';
 import { keyPattern } from '../configs/config.rules';
+import { longBodies, longBodyBytes } from '../common/json/long-bodies';
 import type { FilePart } from './file-part';
 
 /** A member of the file. */
@@ -22,38 +23,41 @@ export async function* membersOf(
   parts: AsyncIterable<FilePart>,
   limits: ParseLimits,
 ): AsyncGenerator<FileMember, void> {
-  const errors: InputError[] = [];
+  const errors = new ErrorList();
   const seen = new Set<string>();
   for await (const part of parts) {
     const pointer = pointerOf(part.path);
     try {
-      const value = valueOf(part, limits);
+      const value = await valueOf(part, limits);
       if (seen.has(pointer)) wrong('', 'appears twice');
       seen.add(pointer);
       if (seen.size > mostMembers)
         reject('payload-too-large', `The file has more than ${mostMembers} members. Divide it.`);
       const member = memberOf(part.path, value);
-      if (member && errors.length === 0) yield member;
+      if (member && errors.isEmpty) yield member;
     } catch (error) {
       if (!(error instanceof Rejected) || !error.detail.errors) throw error;
       const { line } = part.place;
-      errors.push(
-        ...error.detail.errors.map((one) => ({
+      errors.addAll(
+        error.detail.errors.map((one) => ({
           ...one,
-          pointer: `${pointer}${one.pointer ?? ''}`,
+          pointer: `${shorten(pointer)}${one.pointer ?? ''}`,
           message: `${one.message} (line ${line})`,
         })),
       );
-      if (errors.length >= mostErrors) break;
+      if (errors.isFull) reject('validation-failed', { errors: errors.toUnfinishedArray() });
     }
   }
-  if (!seen.has('/format') && errors.length === 0)
-    errors.push({ pointer: '/format', keyword: 'required', message: `is required, and is 1: ${known}` });
-  if (errors.length > 0) reject('validation-failed', { errors });
+  if (!seen.has('/format') && errors.isEmpty)
+    errors.add({ pointer: '/format', keyword: 'required', message: `is required, and is 1: ${known}` });
+  if (!errors.isEmpty) reject('validation-failed', { errors: errors.toArray() });
 }
 
-function valueOf({ text, place }: FilePart, limits: ParseLimits): JsonValue {
+async function valueOf({ path, text, place }: FilePart, limits: ParseLimits): Promise<JsonValue> {
   try {
+    // A config has the form of a request body: a long one is read on the same thread, and its content stays text.
+    const isLongConfig = path.length === 2 && path[0] === 'configs' && text.length >= longBodyBytes;
+    if (isLongConfig) return (await longBodies.read({ bytes: Buffer.from(text), ...limits })) as JsonValue;
     return parseReceived(text, limits);
   } catch (error) {
     if (error instanceof Rejected && error.code === 'malformed-json') requireGrammar(text, place);

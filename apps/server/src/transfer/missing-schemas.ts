@@ -18,6 +18,7 @@ import { SchemasService } from '../schemas/schemas.service';
 import { SchemaValidator } from '../schemas/validation/schema-validator';
 import type { SchemaBundle, SchemaSource } from '../schemas/validation/validation.types';
 import { requireActor } from '../users/users.permissions';
+import { ErrorList } from '../common/problems/input-errors';
 
 /** A schema that can already validate contents, although it is not stored yet. */
 export interface MissingSchema {
@@ -57,7 +58,7 @@ export class MissingSchemas {
     // Each is inspected together with all others, because schemas may refer to each other in a circle.
     const candidates = candidatesOf([...sources.values()]);
     const found: MissingSchema[] = [];
-    const errors: InputError[] = [];
+    const errors = new ErrorList();
     let first: Rejected | undefined;
     for (const [name, source] of sources) {
       const content = contents.get(name) ?? null;
@@ -68,10 +69,11 @@ export class MissingSchemas {
       } catch (error) {
         if (!(error instanceof Rejected) || error.code === 'overloaded') throw error;
         first ??= error;
-        errors.push(...errorsOf(name, error));
+        errors.addAll(errorsOf(name, error));
+        if (errors.isFull) reject(first.code, { errors: errors.toUnfinishedArray() });
       }
     }
-    if (first) reject(first.code, { errors });
+    if (first) reject(first.code, { errors: errors.toArray() });
     return inCircles(found).flat();
   }
 

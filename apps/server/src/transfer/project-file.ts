@@ -1,5 +1,6 @@
 import { Slices } from '../common/slices';
-import { indentJson } from '@config-guardian/values';
+import { indentedPieces } from '@config-guardian/values';
+import { isTooDeepToIndent } from './indentation';
 import type { YamlMember } from './yaml-messages';
 import type { YamlThread } from './yaml-thread';
 
@@ -16,6 +17,7 @@ export type FileFormat = (typeof fileFormats)[number];
 
 const piece = 64 * 1024;
 const margin = '    ';
+const sectionMargin = '  ';
 
 /** Generates the text in pieces, on demand. The same file always has the same text. */
 export async function* jsonFile({ project, ...sections }: ProjectFile): AsyncGenerator<string, void> {
@@ -24,12 +26,15 @@ export async function* jsonFile({ project, ...sections }: ProjectFile): AsyncGen
   for (const [section, members] of Object.entries(sections)) {
     let [text, isFirst] = [`,\n  "${section}": {`, true];
     for (const [name, value] of members) {
-      text += `${isFirst ? '' : ','}\n${margin}${JSON.stringify(name)}: ${indentJson(value, margin)}`;
+      text += `${isFirst ? '' : ','}\n${margin}${JSON.stringify(name)}: `;
       isFirst = false;
-      if (text.length < piece) continue;
-      yield text;
-      text = '';
-      await slices.next();
+      for (const part of isTooDeepToIndent(value) ? [value] : indentedPieces(value, margin)) {
+        text += part;
+        if (text.length < piece) continue;
+        yield text;
+        text = '';
+        await slices.next();
+      }
     }
     yield `${text}${isFirst ? '' : '\n  '}}`;
   }
@@ -50,13 +55,10 @@ export async function* yamlFile(
       waiting.push(member);
       characters += member[1].length;
       if (characters < piece) continue;
-      yield (await thread.write(waiting)).map(indent).join('');
+      yield (await thread.write(waiting, sectionMargin)).join('');
       [waiting, characters] = [[], 0];
     }
     if (isEmpty) yield `${section}: {}\n`;
-    else yield (await thread.write(waiting)).map(indent).join('');
+    else yield (await thread.write(waiting, sectionMargin)).join('');
   }
 }
-
-/** Indents the text below the name of its section. Empty lines stay empty. */
-const indent = (text: string): string => text.replace(/^(?=.)/gm, '  ');

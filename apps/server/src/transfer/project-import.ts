@@ -103,7 +103,7 @@ export class ProjectImport {
     try {
       const parts = partsOf(file.text(), headers['content-type'] ?? '', this.yaml);
       // A content is one level deep in its config.
-      for await (const member of membersOf(parts, { maxDepth: this.environment.maxDepth + 1 })) {
+      for await (const member of membersOf(parts, { maxDepth: this.environment.maxDepth, outerLevels: 1 })) {
         if (member.kind === 'schema') schemas.add(member.name, member.content, this.checks.schemaText(member.content));
         else await configs.add(member.key, member.schema, member.content);
         await slices.next();

@@ -2,6 +2,7 @@ import { canonicalText, isJsonObject, jsonText, parseStored } from '@config-guar
 import type { JsonValue } from '@config-guardian/values';
 import type { Anchor } from '@config-guardian/values/yaml';
 import { readYaml, YamlMistake, yamlText } from '@config-guardian/values/yaml';
+import { isTooDeepToIndent } from './indentation';
 
 /** A member with its value in JSON. */
 export type YamlMember = readonly [name: string, text: string];
@@ -19,7 +20,7 @@ export type YamlRequest =
       /** The most characters of their own anchors that the reply may have. */
       readonly mostKept: number;
     }
-  | { readonly kind: 'write'; readonly members: readonly YamlMember[] };
+  | { readonly kind: 'write'; readonly members: readonly YamlMember[]; readonly margin: string };
 
 export interface YamlMapping {
   readonly members: readonly YamlMember[];
@@ -39,7 +40,14 @@ export type YamlReply =
 
 export function answerYaml(request: YamlRequest): YamlReply {
   if (request.kind === 'write') {
-    const textOf = ([name, text]: YamlMember): string => yamlText({ [name]: parseStored(text) } as JsonValue);
+    const textOf = ([name, text]: YamlMember): string => {
+      const yaml = yamlText(
+        { [name]: parseStored(text) } as JsonValue,
+        isTooDeepToIndent(text) ? { flowLevel: 1 } : {},
+      );
+      // Empty lines stay empty.
+      return yaml.replace(/^(?=.)/gm, request.margin);
+    };
     return { kind: 'written', texts: request.members.map(textOf) };
   }
   const before = new Map<string, Anchor | undefined>();

@@ -16,8 +16,8 @@ export class YamlThread implements OnModuleDestroy {
   readonly #pool = new WorkerPool<YamlRequest, YamlReply>({ entry: workerEntry(__dirname, 'yaml.worker'), ...threads });
 
   /** Writes each member as a mapping of its own, ending with a line break. */
-  async write(members: readonly YamlMember[]): Promise<readonly string[]> {
-    const reply = await this.#ask({ kind: 'write', members });
+  async write(members: readonly YamlMember[], margin = ''): Promise<readonly string[]> {
+    const reply = await this.#ask({ kind: 'write', members, margin });
     return reply.kind === 'written' ? reply.texts : failUnexpected(reply);
   }
 

@@ -1,6 +1,7 @@
 import { applyDecorators } from '@nestjs/common';
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import {
+  ArrayMaxSize,
   ArrayNotEmpty,
   ArrayUnique,
   IsArray,
@@ -54,6 +55,8 @@ const AreEvents = () =>
   applyDecorators(
     IsArray(),
     ArrayNotEmpty(),
+    // `ArrayUnique` takes quadratic time.
+    ArrayMaxSize(100),
     ArrayUnique(),
     IsIn(eventTypes, { each: true, message: `events must be some of ${eventTypes.join(', ')}` }),
   );

@@ -1,9 +1,13 @@
 import { endOfString } from './kept-numbers';
 
 const step = '  ';
+const pieceCharacters = 64 * 1024;
 
 /** Formats a canonical text like `JSON.stringify(value, null, 2)`, but keeps all numbers as written. */
-export function indentJson(text: string, margin = ''): string {
+export const indentJson = (text: string, margin = ''): string => [...indentedPieces(text, margin)].join('');
+
+/** The same text in pieces, for callers that must not block while a long one is written. */
+export function* indentedPieces(text: string, margin = ''): Generator<string, void> {
   let [result, from, indent] = ['', 0, `\n${margin}`];
   for (let at = 0; at < text.length; at++) {
     const char = text.charAt(at);
@@ -28,6 +32,9 @@ export function indentJson(text: string, margin = ''): string {
       result += text.slice(from, at) + indent;
       from = at;
     }
+    if (result.length < pieceCharacters) continue;
+    yield result;
+    result = '';
   }
-  return result + text.slice(from);
+  yield result + text.slice(from);
 }

@@ -65,13 +65,13 @@ const whiteSpace = /[ \t\n\r]*/y;
  * Finds the places in a well-formed text whose value JavaScript would change: the first 20, and none after the first
  * one that is too deep.
  */
-export function locateProblems(text: string, maxDepth: number): JsonProblem[] {
-  return new JsonScanner(text, maxDepth, maxProblems).scan();
+export function locateProblems(text: string, maxDepth: number, outerLevels = 0): JsonProblem[] {
+  return new JsonScanner(text, maxDepth, outerLevels, maxProblems).scan();
 }
 
 /** Throws `MalformedJson` at the first violation of the grammar (RFC 8259), if there is one. */
 export function requireGrammar(text: string, start?: TextPlace): void {
-  new JsonScanner(text, Infinity, 0, start).scan();
+  new JsonScanner(text, Infinity, 0, 0, start).scan();
 }
 
 /** Keeps a stack of its own, so no depth of nesting overflows. */
@@ -84,6 +84,7 @@ class JsonScanner {
   constructor(
     private readonly text: string,
     private readonly maxDepth: number,
+    private readonly outerLevels: number,
     /** How many problems to collect; 0 only checks the grammar up to the end. */
     private readonly limit: number,
     private readonly start?: TextPlace,
@@ -114,9 +115,10 @@ class JsonScanner {
   private open(char: '{' | '['): void {
     this.at++;
     this.stack.push(char === '{' ? { names: new Set(), token: '' } : { names: undefined, token: 0 });
-    if (this.stack.length > this.maxDepth) {
+    if (this.stack.length > this.maxDepth + this.outerLevels) {
       this.stack.length--;
-      this.report(`is nested more than ${this.maxDepth} levels deep, counted from the outermost bracket`);
+      const origin = this.outerLevels > 0 ? 'the content' : 'the outermost bracket';
+      this.report(`is nested more than ${this.maxDepth} levels deep, counted from ${origin}`);
       this.tooDeep = true;
       return;
     }

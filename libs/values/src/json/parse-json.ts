@@ -9,6 +9,8 @@ import { endOfNumber, endOfString, isKept, placesOfKept, replaceNumbers } from '
 export interface ParseLimits {
   /** The deepest nesting of containers: `[[1]]` has two levels. */
   readonly maxDepth: number;
+  /** Levels that wrap the limited values and do not count, such as a request body around a content. */
+  readonly outerLevels?: number;
 }
 
 /** The text is JSON, but JavaScript would change some of its values, or it is nested too deeply. */
@@ -29,8 +31,8 @@ export class UnrepresentableJson extends Error {
  * does the work. Only when there was something the careful scanner runs, which knows where it is.
  */
 export function parseJson(text: string, limits: ParseLimits): JsonValue {
-  const { isTooDeep, isSuspicious, members, kept } = glance(text, limits.maxDepth);
-  if (isTooDeep) refuseProblems(text, limits.maxDepth);
+  const { isTooDeep, isSuspicious, members, kept } = glance(text, limits.maxDepth + (limits.outerLevels ?? 0));
+  if (isTooDeep) refuseProblems(text, limits);
   let value: JsonValue;
   try {
     value = JSON.parse(kept.length === 0 ? text : withMarks(text, kept)) as JsonValue;
@@ -39,7 +41,7 @@ export function parseJson(text: string, limits: ParseLimits): JsonValue {
     if (unmarked !== text) return parseJson(unmarked, limits);
     refuseMalformed(text, error);
   }
-  if (isSuspicious || members !== countMembers(value)) refuseProblems(text, limits.maxDepth);
+  if (isSuspicious || members !== countMembers(value)) refuseProblems(text, limits);
   return kept.length === 0 ? value : withKeptNumbers(value);
 }
 
@@ -95,8 +97,8 @@ function withoutByteOrderMarks(text: string): string {
 const byteOrderMark = '\ufeff';
 
 /** Throws the problems that the careful scanner finds, if any. */
-function refuseProblems(text: string, maxDepth: number): void {
-  const problems = locateProblems(text, maxDepth);
+function refuseProblems(text: string, { maxDepth, outerLevels }: ParseLimits): void {
+  const problems = locateProblems(text, maxDepth, outerLevels);
   if (problems.length > 0) throw new UnrepresentableJson(problems);
 }
 

@@ -38,6 +38,7 @@ function clarify(documents: Document[]): void {
 
 /**
  * Writes YAML 1.2 that readers of YAML 1.1 understand in the same way. Numbers stay as they were written. The text ends
- * with a line break.
+ * with a line break. Values from `flowLevel` down are written on one line.
  */
-export const yamlText = (value: JsonValue): string => dump(value, options).replace(/(?<=\n)\.\.\.\n$/, '');
+export const yamlText = (value: JsonValue, { flowLevel = -1 } = {}): string =>
+  dump(value, { ...options, flowLevel }).replace(/(?<=\n)\.\.\.\n$/, '');

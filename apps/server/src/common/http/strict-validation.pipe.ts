@@ -5,6 +5,7 @@ import type { ValidationError } from 'class-validator';
 import type { InputError } from '../problems/rejected';
 import { reject } from '../problems/rejected';
 import { pointerOf } from '@config-guardian/values';
+import { limitErrors } from '../problems/input-errors';
 
 const rules = { forbidUnknownValues: false } as const;
 const primitives = new Set<unknown>([String, Number, Boolean, Array, Object, undefined]);
@@ -25,7 +26,11 @@ export class StrictValidationPipe implements PipeTransform {
     if (place === 'parameter' && isEmpty(value) && allowsNothing(dto)) return new dto();
     const known = knownMembers(dto);
     const unknown = Object.keys(value ?? {}).filter((name) => !known.has(name));
-    const members = Object.fromEntries(Object.entries(value ?? {}).filter(([name]) => known.has(name)));
+    const members = Object.fromEntries(
+      Object.entries(value ?? {})
+        .filter(([name]) => known.has(name))
+        .map(([name, member]) => [name, withoutSurplusItems(member, known.get(name))]),
+    );
     const instance = place === 'pointer' ? Object.assign(new dto(), members) : plainToInstance(dto, members);
     const failures = known.size > 0 ? validateSync(instance, rules) : [];
     const errors = [
@@ -33,22 +38,35 @@ export class StrictValidationPipe implements PipeTransform {
       ...failures.map((failure) => toInputError(failure, place)),
       ...findRefusedCharacters(instance, place),
     ];
-    if (errors.length > 0) reject('validation-failed', { errors });
+    if (errors.length > 0) reject('validation-failed', { errors: limitErrors(errors) });
     return instance;
   }
 }
 
-const membersOf = new Map<Type<object>, ReadonlySet<string>>();
+/** The fields of a DTO, each with its `@ArrayMaxSize` if it has one. */
+type KnownMembers = ReadonlyMap<string, number | undefined>;
+
+const membersOf = new Map<Type<object>, KnownMembers>();
 
 /** The members that a DTO has rules for. Only these are ever copied: a body may name `__proto__` or `constructor`. */
-function knownMembers(dto: Type<object>): ReadonlySet<string> {
-  let known = membersOf.get(dto);
-  if (!known) {
-    const members = getMetadataStorage().getTargetValidationMetadatas(dto, '', false, false);
-    membersOf.set(dto, (known = new Set(members.map(({ propertyName }) => propertyName))));
+function knownMembers(dto: Type<object>): KnownMembers {
+  const cached = membersOf.get(dto);
+  if (cached) return cached;
+  const known = new Map<string, number | undefined>();
+  for (const rule of getMetadataStorage().getTargetValidationMetadatas(dto, '', false, false)) {
+    const maxItems = rule.name === 'arrayMaxSize' ? Number(rule.constraints[0]) : undefined;
+    known.set(rule.propertyName, known.get(rule.propertyName) ?? maxItems);
   }
+  membersOf.set(dto, known);
   return known;
 }
+
+/**
+ * class-validator checks every item of a list even if the list is too long. One surplus item is enough to have it
+ * rejected.
+ */
+const withoutSurplusItems = (value: unknown, maxItems: number | undefined): unknown =>
+  maxItems !== undefined && Array.isArray(value) && value.length > maxItems ? value.slice(0, maxItems + 1) : value;
 
 const nothingAllowed = new Map<Type<object>, boolean>();
 
@@ -79,7 +97,7 @@ const inputError = (name: string, place: Place, keyword: string, message: string
  * Rules about type and format, the most basic first. A value of the wrong type usually breaks the rules about size and
  * content too, which say less.
  */
-const typeRules = ['isArray', 'isString', 'isInt', 'isBoolean', 'isEmail', 'isIn', 'rfc3339'];
+const typeRules = ['isArray', 'arrayMaxSize', 'isString', 'isInt', 'isBoolean', 'isEmail', 'isIn', 'rfc3339'];
 
 /** The message of class-validator for an empty text. */
 const atLeastOne = 'must be longer than or equal to 1 characters';

@@ -1,5 +1,5 @@
 import { isJsonArray, isJsonObject, jsonText } from '@config-guardian/values';
-import type { JsonObject, JsonValue } from '@config-guardian/values';
+import type { JsonObject, JsonValue, ParseLimits } from '@config-guardian/values';
 import { Rejected } from '../problems/rejected';
 
 /**
@@ -21,10 +21,8 @@ export interface ListPart {
   readonly contents: readonly (readonly [place: number, text: string])[];
 }
 
-export interface ReadBodyRequest {
+export interface ReadBodyRequest extends ParseLimits {
   readonly bytes: Uint8Array;
-  /** The deepest nesting of the whole body. */
-  readonly maxDepth: number;
 }
 
 const partCharacters = 32 * 1024;

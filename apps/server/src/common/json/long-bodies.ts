@@ -7,6 +7,9 @@ import { JobCutOff, WorkerPool } from '../threads/worker-pool';
 import type { BodyParts, ListPart, ReadBodyRequest } from './body-parts';
 import type { ReadBodyReply } from './body.worker';
 
+/** Reading this much takes up to some tens of milliseconds. Anything longer is read on another thread. */
+export const longBodyBytes = 64 * 1024;
+
 const limitMs = 10_000;
 const threads = { size: 1, wallLimitMs: 20_000, maxWaiting: 64, maxHeapMb: 512 };
 
@@ -31,6 +34,8 @@ export class LongBodies {
     return bodyOf(reply.parts);
   }
 }
+
+export const longBodies = new LongBodies();
 
 async function bodyOf(parts: BodyParts): Promise<unknown> {
   if (parts === null) return [];

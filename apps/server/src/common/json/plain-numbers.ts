@@ -1,29 +1,31 @@
 import { reject } from '../problems/rejected';
-import type { InputError } from '../problems/rejected';
-import { appendToken, isExactNumber, isJsonArray, isJsonObject, KeptNumber } from '@config-guardian/values';
+import { isExactNumber, isJsonArray, isJsonObject, KeptNumber } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
+import { ErrorList } from '../problems/input-errors';
+import { appendShortened } from './shortened-pointers';
 
 /**
  * Inside a member named `content`, numbers keep their text. Elsewhere they are for the API itself, such as
  * `expectedVersion`, where `3.0` means 3; a number that JavaScript would change is rejected.
  */
 export function withPlainNumbers(body: JsonValue): JsonValue {
-  const errors: InputError[] = [];
+  const errors = new ErrorList();
   const plain = (value: JsonValue, pointer: string): JsonValue => {
     if (value instanceof KeptNumber) {
       if (!isExactNumber(value.text))
-        errors.push({ pointer, message: `${shorten(value.text)} is no number that is known here` });
+        errors.add({ pointer, message: `${shorten(value.text)} is no number that is known here` });
       return Number(value.text);
     }
-    if (isJsonArray(value)) return value.map((item, index) => plain(item, appendToken(pointer, index)));
+    if (isJsonArray(value)) return value.map((item, index) => plain(item, appendShortened(pointer, index)));
     if (!isJsonObject(value)) return value;
     const members = value as Record<string, JsonValue>;
     for (const name of Object.keys(members))
-      if (name !== 'content') members[name] = plain(members[name] ?? null, appendToken(pointer, name));
+      if (name !== 'content') members[name] = plain(members[name] ?? null, appendShortened(pointer, name));
     return members;
   };
   const result = plain(body, '');
-  if (errors.length > 0) reject('value-not-representable', { detail: errors[0]?.message, errors });
+  const found = errors.toArray();
+  if (found.length > 0) reject('value-not-representable', { detail: found[0]?.message, errors: found });
   return result;
 }
 

@@ -3,13 +3,30 @@ import { describeNotUtf8 } from '@config-guardian/values';
 import { withPlainNumbers } from './plain-numbers';
 import { parseReceived } from './received-json';
 import type { JsonValue } from '@config-guardian/values';
+import { isJsonArray, isJsonObject } from '@config-guardian/values';
+import { appendShortened } from './shortened-pointers';
 import type { ReadBodyRequest } from './body-parts';
 
 const utf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: false });
 
-/** Reads the JSON of a body. Rejects `malformed-json` and `value-not-representable`. */
-export function readBody({ bytes, maxDepth }: ReadBodyRequest): JsonValue {
-  return withPlainNumbers(parseReceived(decode(bytes), { maxDepth }));
+/** Applies to the top-level lists of a body. Most routes take far fewer. */
+const maxListItems = 100_000;
+
+/** Reads the JSON of a body. Rejects `malformed-json`, `value-not-representable` and `payload-too-large`. */
+export function readBody({ bytes, ...limits }: ReadBodyRequest): JsonValue {
+  const body = parseReceived(decode(bytes), limits);
+  requireShortLists(body);
+  return withPlainNumbers(body);
+}
+
+/** Counts before anything looks at the items. */
+function requireShortLists(body: JsonValue): void {
+  if (!isJsonObject(body)) return;
+  for (const [name, value] of Object.entries(body)) {
+    if (name === 'content' || !isJsonArray(value) || value.length <= maxListItems) continue;
+    const message = `has ${value.length} items, and no list in a request may have more than ${maxListItems}`;
+    throw new Rejected('payload-too-large', { errors: [{ pointer: appendShortened('', name), message }] });
+  }
 }
 
 function decode(bytes: Uint8Array): string {

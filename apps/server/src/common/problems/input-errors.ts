@@ -11,8 +11,51 @@ export function shortenError<E extends InputError>(error: E): E {
   return long.reduce((told, part) => ({ ...told, [part]: shorten(told[part] ?? '') }), error);
 }
 
+/** The last entry of a list whose input was not read to its end. */
+const notAllChecked: InputError = { message: 'and maybe more: what follows was not checked' };
+
+/** Number of errors that an entry stands for: a list that was limited before ends with "and 250 more". */
+const countOf = ({ message }: InputError): number => Number(/^and (\d+) more$/.exec(message)?.[1] ?? 1);
+
+/**
+ * Collects input errors in constant memory: it keeps the first hundred, shortened, and counts the rest. Use it wherever
+ * the input decides how many errors there are.
+ */
+export class ErrorList<E extends InputError = InputError> {
+  readonly #kept: E[] = [];
+  #omitted = 0;
+
+  get isEmpty(): boolean {
+    return this.#kept.length === 0;
+  }
+
+  get isFull(): boolean {
+    return this.#kept.length === mostErrors;
+  }
+
+  add(error: E): void {
+    if (this.isFull) this.#omitted += countOf(error);
+    else this.#kept.push(shortenError(error));
+  }
+
+  addAll(errors: Iterable<E>): void {
+    for (const error of errors) this.add(error);
+  }
+
+  /** The kept errors, followed by an entry that counts the others. */
+  toArray(): readonly (E | InputError)[] {
+    return this.#omitted > 0 ? [...this.#kept, { message: `and ${this.#omitted} more` }] : this.#kept;
+  }
+
+  /** For a caller that stops checking because the list is full: the last entry says so. */
+  toUnfinishedArray(): readonly (E | InputError)[] {
+    return [...this.#kept.slice(0, mostErrors - 1), notAllChecked];
+  }
+}
+
 /** Returns the first hundred errors, and one that says how many more there are. */
-export function limitErrors<E extends InputError>(errors: readonly E[]): readonly (E | InputError)[] {
-  const told = errors.slice(0, mostErrors).map(shortenError);
-  return errors.length > mostErrors ? [...told, { message: `and ${errors.length - mostErrors} more` }] : told;
+export function limitErrors<E extends InputError>(errors: Iterable<E>): readonly (E | InputError)[] {
+  const list = new ErrorList<E>();
+  list.addAll(errors);
+  return list.toArray();
 }

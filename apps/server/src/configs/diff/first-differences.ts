@@ -1,6 +1,6 @@
-import type { JsonText, JsonValue } from '@config-guardian/values';
-import { isJsonArray, jsonText, parseStored } from '@config-guardian/values';
+import type { JsonValue } from '@config-guardian/values';
 import type { ShownChangeDto } from '../config-revisions.dto';
+import { isJsonArray, JsonText, jsonText, longestPart, parseStored, shorten } from '@config-guardian/values';
 
 /** Of one change, however many values it has changed. */
 export const mostShown = 5;
@@ -14,17 +14,33 @@ const isLong = (value: JsonValue | undefined): boolean => value !== undefined &&
 /** Longer differences of one config are told as one. */
 export const longestDifference = 256 * 1024;
 
-/** The first of what may be thousands of changes, without values that are too long to read. */
+/** The first of what may be thousands of changes between two contents, without values that are too long to read. */
 export function firstDifferences(
   { text }: JsonText,
+  contents: readonly [before: string | null, after: string | null],
   most: number,
 ): { readonly changes: readonly ShownChangeDto[]; readonly hasMore: boolean } {
-  const all = parseStored(text);
-  if (!isJsonArray(all)) throw new Error('differences are no list');
-  const changes = (all.slice(0, most) as unknown as readonly Change[]).map(({ before, after, ...place }) => ({
-    ...{ ...place, isCut: isLong(before) || isLong(after) },
+  // Only a change of the whole content can exceed the limit. Parsing it would block the event loop.
+  const all = text.length > longestDifference ? [wholeChange(...contents)] : parseChanges(text);
+  const changes = all.slice(0, most).map(({ before, after, ...place }) => ({
+    ...place,
+    pointer: shorten(place.pointer),
+    isCut: isLong(before) || isLong(after) || place.pointer.length > longestPart,
     ...(before !== undefined && !isLong(before) && { before }),
     ...(after !== undefined && !isLong(after) && { after }),
   }));
   return { changes, hasMore: all.length > most };
 }
+
+function parseChanges(text: string): readonly Change[] {
+  const all = parseStored(text);
+  if (!isJsonArray(all)) throw new Error('differences are no list');
+  return all as unknown as readonly Change[];
+}
+
+const wholeChange = (before: string | null, after: string | null): Change => ({
+  pointer: '',
+  kind: before === null ? 'added' : after === null ? 'removed' : 'changed',
+  ...(before !== null && { before: new JsonText(before) }),
+  ...(after !== null && { after: new JsonText(after) }),
+});

@@ -1,9 +1,10 @@
 import { reject } from '../../common/problems/rejected';
 import type { StateView } from '../../consensus/state/state';
 import { closureOf } from '../../schemas/schema.rules';
-import { usesSecret } from '../../secrets/secret.rules';
+import { usesSecret, versionsIn } from '../../secrets/secret.rules';
 import type { ConfigEntity } from '../config.entity';
 import { configs } from '../configs.table';
+import { Slices } from '../../common/slices';
 
 /** A new value gives each of them its next version, in one entry of the log. */
 const mostUses = 1_000;
@@ -27,27 +28,56 @@ export function usesOf(state: StateView, projectId: string, name: string): reado
  * Rejects a config that refers to a secret with as many uses as there can be, or with as long ones. `size`: the characters of its
  * new content.
  */
-export function requireRoomForUse(
+export async function requireRoomForUse(
   state: StateView,
   { projectId, key }: { readonly projectId: string; readonly key: string },
   names: readonly string[],
   size: number,
-): void {
+): Promise<void> {
   const held = state.of(configs).get(projectId, key);
-  for (const name of names) {
-    const isNew = !(held && usesSecret(held, name));
-    const isLarger = size > smallSize && (isNew || size > held.content.length);
-    if (!isNew && !isLarger) continue;
-    const others = usesOf(state, projectId, name).filter((config) => config.key !== key);
-    if (isNew && others.length >= mostUses)
+  const known = versionsIn(held ?? {});
+  const isNew = (name: string): boolean => !Object.hasOwn(known, name);
+  const isLarger = (name: string): boolean => size > smallSize && (isNew(name) || size > (held?.content.length ?? 0));
+  const growing = names.filter((name) => isNew(name) || isLarger(name));
+  if (growing.length === 0) return;
+  for (const [name, { count, large }] of await usageByOthers(state, { projectId, key }, growing)) {
+    if (isNew(name) && count >= mostUses)
       reject('too-many-secrets', `${mostUses} configs refer to the secret ${name} already: ${wayOut}`);
-    const large = sizeOf(others.filter(({ content }) => content.length > smallSize));
-    if (isLarger && large > 0 && large + size > mostSize)
+    if (isLarger(name) && large > 0 && large + size > mostSize)
       reject(
         'too-many-secrets',
         `The configs that refer to the secret ${name} would have ${large + size} characters, and a new value changes ${mostSize} together: ${wayOut}`,
       );
   }
+}
+
+interface Usage {
+  count: number;
+  /** Total characters of the configs that are larger than `smallSize`. */
+  large: number;
+}
+
+/** Counts all names in one pass over the project. */
+async function usageByOthers(
+  state: StateView,
+  { projectId, key }: { readonly projectId: string; readonly key: string },
+  names: readonly string[],
+): Promise<ReadonlyMap<string, Usage>> {
+  const usages = new Map(names.map((name) => [name, { count: 0, large: 0 }]));
+  const others: ConfigEntity[] = [];
+  for (const { row } of state.of(configs).walk('byProject', [projectId]))
+    if (row.secrets && row.key !== key) others.push(row);
+  const slices = new Slices();
+  for (const config of others) {
+    for (const name of Object.keys(versionsIn(config))) {
+      const usage = usages.get(name);
+      if (!usage) continue;
+      usage.count += 1;
+      if (config.content.length > smallSize) usage.large += config.content.length;
+    }
+    if (slices.isOver) await slices.next();
+  }
+  return usages;
 }
 
 const wayOut = 'put its value under a second name too.';

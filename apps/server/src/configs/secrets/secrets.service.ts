@@ -18,13 +18,12 @@ import { SchemaChecks } from '../../schemas/schema-checks';
 import { hidingValues } from '../../secrets/checked-secrets';
 import { secretsIn } from '../../secrets/secret-references';
 import type { SecretEntity } from '../../secrets/secret.entity';
-import { secretNamePattern, secretOf, usesSecret } from '../../secrets/secret.rules';
+import { secretNamePattern, secretOf, versionsIn } from '../../secrets/secret.rules';
 import { SecretValues } from '../../secrets/secret-values';
 import { secrets } from '../../secrets/secrets.table';
 import { deleteSecret } from '../commands/delete-secret.command';
 import { putSecret } from '../commands/put-secret.command';
 import type { SecretName } from '../commands/put-secret.command';
-import type { ConfigEntity } from '../config.entity';
 import { configs } from '../configs.table';
 import { usesOf } from './secret-uses';
 import type { PutSecretDto, SecretDto } from './secrets.dto';
@@ -46,14 +45,13 @@ export class SecretsService {
     @Inject(ENVIRONMENT) private readonly environment: Pick<Environment, 'maxResponseBytes'>,
   ) {}
 
-  list(projectId: string, { limit, cursor }: PageQuery, context: RequestContext): Page<SecretDto> {
+  async list(projectId: string, { limit, cursor }: PageQuery, context: RequestContext): Promise<Page<SecretDto>> {
     const { state } = this.consensus;
     const after = cursor === undefined ? undefined : encodeKey([projectId, ...decodeCursor(cursor, 1)]);
     const rows = [...state.of(secrets).list('byProject', [projectId], { after })].filter(
       ({ sealed }) => sealed !== null,
     );
-    // Most projects have none, and it takes a look at each config.
-    const uses = rows.length === 0 ? new Map<string, Uses>() : this.#usesOf(projectId);
+    const uses = await this.#usesOf(projectId, rows.slice(0, limit));
     return toPage(
       rows,
       { limit, maxBytes: this.environment.maxResponseBytes },
@@ -76,7 +74,7 @@ export class SecretsService {
     };
     await proposeChecked(this.consensus, putSecret, prepare, context);
     const row = secretOf(this.consensus.state, place.projectId, place.name) ?? reject('secret-not-found');
-    return this.#viewOf(row, this.#usesOf(place.projectId), context);
+    return this.#viewOf(row, await this.#usesOf(place.projectId, [row]), context);
   }
 
   async delete(place: SecretName, expectedVersion: number | undefined, context: RequestContext): Promise<void> {
@@ -101,7 +99,8 @@ export class SecretsService {
         if (error.code !== 'content-invalid') throw error;
         const found = error.detail.errors ?? [];
         broken.push(`${key} (${[...new Set(found.map(({ keyword = 'schema' }) => keyword))].join(', ')})`);
-        errors.push(...found.map(({ message }) => ({ pointer: '/value', message: `${key}: ${message}` })));
+        if (errors.length < mostListed)
+          errors.push(...found.map(({ message }) => ({ pointer: '/value', message: `${key}: ${message}` })));
       }
       await slices.next();
     }
@@ -111,15 +110,16 @@ export class SecretsService {
   }
 
   /** By the names of the secrets, in one walk over the configs. */
-  #usesOf(projectId: string): ReadonlyMap<string, Uses> {
-    const uses = new Map<string, Uses>();
-    const add = (config: ConfigEntity, name: string): void => {
-      const found = uses.get(name) ?? { usedBy: [], namedBy: [] };
-      uses.set(name, found);
-      found[usesSecret(config, name) ? 'usedBy' : 'namedBy'].push(config.key);
-    };
-    for (const { row } of this.consensus.state.of(configs).walk('byProject', [projectId]))
-      for (const name of secretsIn(row.content)) add(row, name);
+  async #usesOf(projectId: string, wanted: readonly SecretEntity[]): Promise<ReadonlyMap<string, Uses>> {
+    const uses = new Map<string, Uses>(wanted.map(({ name }) => [name, { usedBy: [], namedBy: [] }]));
+    if (uses.size === 0) return uses;
+    const slices = new Slices();
+    for (const config of [...this.consensus.state.of(configs).list('byProject', [projectId])]) {
+      const used = versionsIn(config);
+      for (const name of secretsIn(config.content))
+        uses.get(name)?.[Object.hasOwn(used, name) ? 'usedBy' : 'namedBy'].push(config.key);
+      if (slices.isOver) await slices.next();
+    }
     return uses;
   }
 

@@ -7,6 +7,8 @@ export interface MergeRequest {
   /** Undefined: only list the differences between the other two. */
   readonly parent?: string | null;
   readonly own: string | null;
+  /** Size limit of each list of overrides without its values. Default: 64 KiB, for callers that do not return them. */
+  readonly maxBytes?: number;
 }
 
 /** An override with canonical texts; a missing value has none. */
@@ -14,6 +16,8 @@ export interface OverrideText {
   readonly pointer: string;
   readonly value?: string;
   readonly parentValue?: string;
+  /** Set if this entry covers the whole content in place of that many overrides, which exceed the limits. */
+  readonly combines?: number;
 }
 
 export interface MergedTexts {
@@ -22,14 +26,43 @@ export interface MergedTexts {
   readonly ended: readonly OverrideText[];
 }
 
-export function mergeTexts({ base, parent, own }: MergeRequest): MergedTexts {
-  if (parent === undefined) return { content: own, kept: overridesIn(parse(base), parse(own)).map(toText), ended: [] };
+/** The same as the number of changes in a diff. */
+const maxOverrides = 10_000;
+/** The field names and punctuation of one override. */
+const frameBytes = 50;
+
+export function mergeTexts({ base, parent, own, maxBytes = 64 * 1024 }: MergeRequest): MergedTexts {
+  const limited = (overrides: readonly Override[], parentValue: string | null): readonly OverrideText[] =>
+    textsWithin(overrides, maxBytes) ?? [
+      {
+        pointer: '',
+        ...(own !== null && { value: own }),
+        ...(parentValue !== null && { parentValue }),
+        combines: overrides.length,
+      },
+    ];
+  if (parent === undefined)
+    return { content: own, kept: limited(overridesIn(parse(base), parse(own)), base), ended: [] };
   const { content, kept, ended } = mergeDocuments(parse(base), parse(parent), parse(own));
   return {
     content: content === undefined ? null : jsonText(content),
-    kept: kept.map(toText),
-    ended: ended.map(toText),
+    kept: limited(kept, parent),
+    ended: limited(ended, parent),
   };
+}
+
+/**
+ * Undefined if the list is too large. Every pointer repeats the names above its value, so the list can be thousands of
+ * times as long as the contents. Values are not counted: together they are no longer than the contents.
+ */
+function textsWithin(overrides: readonly Override[], maxBytes: number): readonly OverrideText[] | undefined {
+  if (overrides.length > maxOverrides) return undefined;
+  let bytes = 0;
+  for (const { pointer } of overrides) {
+    bytes += frameBytes + Buffer.byteLength(JSON.stringify(pointer));
+    if (bytes > maxBytes) return undefined;
+  }
+  return overrides.map(toText);
 }
 
 const parse = (text: string | null): MaybeJson => (text === null ? undefined : parseStored(text));
@@ -45,10 +78,12 @@ export interface OverrideView {
   readonly pointer: string;
   readonly value?: JsonText;
   readonly parentValue?: JsonText;
+  readonly combines?: number;
 }
 
-export const viewOf = ({ pointer, value, parentValue }: OverrideText): OverrideView => ({
+export const viewOf = ({ pointer, value, parentValue, combines }: OverrideText): OverrideView => ({
   pointer,
   ...(value !== undefined && { value: new JsonText(value) }),
   ...(parentValue !== undefined && { parentValue: new JsonText(parentValue) }),
+  ...(combines !== undefined && { combines }),
 });

@@ -7,7 +7,7 @@ import { Fifo } from './fifo';
 
 /** A change as it is kept for streams. */
 export interface ToldChange extends Omit<ConfigChange, 'referring'> {
-  /** For services, where that is another text; null if this node does not know a secret in it. */
+  /** For services, where that is another text; null if this node does not know a secret in it, or the entry is too large. */
   readonly filled?: string | null;
 }
 
@@ -31,6 +31,11 @@ export interface RingBounds {
 }
 
 const defaultBounds: RingBounds = { changes: 65_536, bytes: 128 * 1024 ** 2 };
+/**
+ * Limit for one log entry. Rotating a secret changes up to a thousand configs, each of which can expand to a megabyte.
+ * Beyond the limit, streams get a `resync`, which is sent in pieces.
+ */
+const maxFilledCharacters = 8 * 1024 ** 2;
 const changeOverhead = 300;
 /** A character may take two bytes. */
 const sizeOf = ({ key, content, filled }: ToldChange): number =>
@@ -55,8 +60,12 @@ export class ChangeRing {
   static from(events: DomainEvents, bounds?: RingBounds, fill: Fill = () => null): ChangeRing {
     const ring = new ChangeRing(bounds);
     onConfigChanges(events, (projectId, { index, changes }) => {
-      for (const { referring, ...change } of changes)
-        ring.add(index, projectId, referring ? { ...change, filled: fill(referring) } : change);
+      let characters = 0;
+      for (const { referring, ...change } of changes) {
+        const filled = referring && characters <= maxFilledCharacters ? fill(referring) : null;
+        characters += filled?.length ?? 0;
+        ring.add(index, projectId, referring ? { ...change, filled } : change);
+      }
     });
     events.on(projectDeleted, ({ payload: { projectId } }) => ring.#forget(projectId));
     events.on(projectRestored, ({ index, payload: { projectId } }) => ring.#droppedAt.set(projectId, index));

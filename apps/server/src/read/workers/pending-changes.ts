@@ -7,12 +7,15 @@ import type { SecretValues } from '../../secrets/secret-values';
 import type { ServedConfig } from '../prepared-answers';
 import type { ApiKeyState, ConfigState } from './messages';
 
+/** Workers store their configs, so one that its secrets expand by more characters than this is left to the node. */
+const maxGrowth = 16 * 1024;
+
 /**
  * The members of a row that reads need, with the values of its secrets; null without the key for one: workers pass on what they
  * do not know.
  */
 export function toServedConfig(config: ConfigEntity, secrets: Pick<SecretValues, 'tryFill'>): ServedConfig | null {
-  const filled = secrets.tryFill(config);
+  const filled = secrets.tryFill(config, maxGrowth);
   if (!filled) return null;
   const { key, version, content, modIndex } = filled;
   return { key, version, content, modIndex };

@@ -1,6 +1,7 @@
 import type { ErrorObject } from 'ajv';
 import { isJsonObject, setMember } from '@config-guardian/values';
 import type { JsonObject, JsonValue } from '@config-guardian/values';
+import { distinctErrors } from './distinct-errors';
 import { explain } from './explain-error';
 import type { ValidationError } from './validation.types';
 
@@ -12,15 +13,11 @@ const holdersOnly: ReadonlySet<string> = new Set(['if', 'propertyNames']);
  * removed.
  */
 export function explainAjvErrors(errors: readonly ErrorObject[], maxErrors: number): ValidationError[] {
-  const told = new Map<string, ValidationError>();
-  for (const error of errors) {
-    if (holdersOnly.has(error.keyword)) continue;
-    for (const entry of explainOne(error)) {
-      told.set(`${entry.pointer}\n${entry.keyword}\n${entry.message}`, entry);
-      if (told.size >= maxErrors) return [...told.values()];
-    }
-  }
-  return [...told.values()];
+  return distinctErrors(explainAll(errors), maxErrors);
+}
+
+function* explainAll(errors: readonly ErrorObject[]): Generator<ValidationError, void> {
+  for (const error of errors) if (!holdersOnly.has(error.keyword)) yield* explainOne(error);
 }
 
 function explainOne(error: ErrorObject): ValidationError[] {

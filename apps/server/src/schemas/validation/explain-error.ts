@@ -1,5 +1,5 @@
 /// <reference lib="es2024.string" />
-import { appendToken, isJsonArray, isJsonObject, member, sliceWhole } from '@config-guardian/values';
+import { appendToken, isJsonArray, isJsonObject, longestPart, member, sliceWhole } from '@config-guardian/values';
 import type { JsonObject, JsonValue } from '@config-guardian/values';
 import { shortenError } from '../../common/problems/input-errors';
 import { numberText } from './exact-numbers';
@@ -23,7 +23,8 @@ const shownValues = 20;
 
 /** Returns one error for each correction: every missing or surplus member has its own. */
 export function explain(failure: Failure): ValidationError[] {
-  return explainWhole(failure).map(shortenError);
+  // Shortened first, because each of the errors repeats the pointer.
+  return explainWhole({ ...failure, pointer: failure.pointer.slice(0, longestPart + 1) }).map(shortenError);
 }
 
 function explainWhole(failure: Failure): ValidationError[] {

@@ -1,5 +1,5 @@
 import { LRUCache } from 'lru-cache';
-import { JsonText, KeptNumber, parseStored } from '@config-guardian/values';
+import { JsonText, KeptNumber, longestPart, parseStored } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { Rejected } from '../../common/problems/rejected';
 import type { Validate } from './ajv-engine';
@@ -59,12 +59,18 @@ function compileIfHarmless({ root, references }: SchemaBundle): Harmless | false
 const isLong = (content: JsonValue): boolean =>
   content instanceof JsonText && content.text.length > maxContentCharacters;
 
+/**
+ * Long pointers are left to a thread too: the engine builds the full pointer of every error, which costs the length of a
+ * name times the number of values below it.
+ */
 function isWithin(content: JsonValue, maxValues: number): boolean {
   let values = 0;
   let characters = 0;
   const open: JsonValue[] = [content];
+  const pointerLengths = [0];
   for (let value = open.pop(); value !== undefined; value = open.pop()) {
-    if (++values > maxValues || characters > maxContentCharacters) return false;
+    const pointerLength = pointerLengths.pop() ?? 0;
+    if (++values > maxValues || characters > maxContentCharacters || pointerLength > longestPart) return false;
     if (typeof value === 'string') characters += value.length;
     if (typeof value !== 'object' || value === null) continue;
     if (value instanceof KeptNumber) return false;
@@ -72,7 +78,10 @@ function isWithin(content: JsonValue, maxValues: number): boolean {
     const items = Array.isArray(value) ? (value as readonly JsonValue[]) : (Object.values(value) as JsonValue[]);
     if (items.length > maxValues) return false;
     for (const name of names) characters += name.length;
-    for (const item of items) open.push(item);
+    for (const [place, item] of items.entries()) {
+      open.push(item);
+      pointerLengths.push(pointerLength + 1 + (names[place]?.length ?? 1));
+    }
   }
   return characters <= maxContentCharacters;
 }

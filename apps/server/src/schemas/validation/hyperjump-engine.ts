@@ -10,6 +10,7 @@ import type { CompiledSchema } from '@hyperjump/json-schema/experimental';
 import * as Instance from '@hyperjump/json-schema/instance/experimental';
 import { isJsonObject, pointerOf, tokensOf, valueAt } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
+import { distinctErrors } from './distinct-errors';
 import type { Validate } from './ajv-engine';
 import { dialectOf } from './dialect';
 import { explain } from './explain-error';
@@ -48,23 +49,16 @@ export async function compileWithHyperjump(resources: readonly LinkedResource[])
     if (maxErrors === 0) return { valid: false, errors: [] };
     const output = interpret(compiled, Instance.fromJs(content as never), BASIC);
     const units = output.valid ? [] : (output.errors ?? []);
-    return { valid: false, errors: explainUnits(units, schemas, content, maxErrors) };
+    return { valid: false, errors: distinctErrors(explainUnits(units, schemas, content), maxErrors) };
   };
 }
 
-function explainUnits(
+function* explainUnits(
   units: readonly OutputUnit[],
   schemas: ReadonlyMap<string, LinkedResource>,
   content: JsonValue,
-  maxErrors: number,
-): ValidationError[] {
-  const told = new Map<string, ValidationError>();
-  for (const unit of units) {
-    for (const entry of explainUnit(unit, schemas, content))
-      told.set(`${entry.pointer}\n${entry.keyword}\n${entry.message}`, entry);
-    if (told.size >= maxErrors) break;
-  }
-  return [...told.values()].slice(0, maxErrors);
+): Generator<ValidationError, void> {
+  for (const unit of units) yield* explainUnit(unit, schemas, content);
 }
 
 function explainUnit(

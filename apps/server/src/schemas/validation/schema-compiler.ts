@@ -1,6 +1,7 @@
 import { limitErrors } from '../../common/problems/input-errors';
 import type { RejectionDetail } from '../../common/problems/rejected';
 import { reject } from '../../common/problems/rejected';
+import { listNames } from '../../common/problems/list-names';
 import type { Validate } from './ajv-engine';
 import { readForEngine } from './exact-numbers';
 import type { LinkedResource } from './linked-schema';
@@ -35,7 +36,7 @@ export class MissingSchemas extends Error {
     readonly uris: readonly string[],
     readonly errors: readonly ValidationError[],
   ) {
-    super(`no schema for ${uris.join(', ')}`);
+    super(`no schema for ${listNames(uris)}`);
   }
 }
 

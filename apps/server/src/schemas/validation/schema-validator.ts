@@ -89,9 +89,8 @@ export class SchemaValidator {
    * deeply, `overloaded` when too many are waiting or the machine is busy with others, `schema-invalid` when the bundle cannot be compiled (a schema that
    * was not inspected, or one whose references have changed since).
    */
-  async validate(bundle: SchemaBundle, content: JsonValue): Promise<Verdict> {
+  async validate(bundle: SchemaBundle, content: JsonValue, maxErrors = this.options.maxErrors): Promise<Verdict> {
     const key = keyOf(bundle);
-    const { maxErrors } = this.options;
     const quick = this.fastPath.validate(key, bundle, content, maxErrors);
     if (quick) return quick;
     const request = { kind: 'validate', key, bundle: undefined, content: canonicalText(content), maxErrors } as const;

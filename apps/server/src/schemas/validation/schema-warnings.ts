@@ -1,4 +1,5 @@
 import { appendToken, isJsonObject } from '@config-guardian/values';
+import { shortenError } from '../../common/problems/input-errors';
 import { drafts } from './validation.types';
 import type { ValidationError } from './validation.types';
 import { dialectOf } from './dialect';
@@ -24,7 +25,7 @@ const ofOthers =
 export function schemaWarnings(nodes: Iterable<SchemaNode>): SchemaWarning[] {
   const warnings: SchemaWarning[] = [];
   for (const node of nodes) {
-    for (const warning of warningsOf(node)) if (warnings.push(warning) === mostWarnings) return warnings;
+    for (const warning of warningsOf(node)) if (warnings.push(shortenError(warning)) === mostWarnings) return warnings;
   }
   return warnings;
 }

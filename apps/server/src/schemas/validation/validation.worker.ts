@@ -1,6 +1,7 @@
 import { LRUCache } from 'lru-cache';
 import { Rejected } from '../../common/problems/rejected';
 import { answerRequests } from '../../common/threads/thread-messages';
+import { shorten } from '@config-guardian/values';
 import type { Validate } from './ajv-engine';
 import { compileWithAjv } from './ajv-engine';
 import { forgetNumbers, readForEngine } from './exact-numbers';
@@ -19,6 +20,10 @@ import type { Verdict } from './validation.types';
 /** Untrusted schemas are compiled and run here, one at a time; the pool ends the thread when one takes too long. */
 const compiled = new LRUCache<string, Validate>({ max: 500 });
 
+/** Limits for one reply. The caller asks again after adding the schemas it has, and no stored `$id` is this long. */
+const maxMissingUris = 1_000;
+const maxUriLength = 2_000;
+
 answerRequests(answer);
 
 async function answer(request: ValidationRequest, nextPhase: () => void): Promise<ValidationReply> {
@@ -27,7 +32,11 @@ async function answer(request: ValidationRequest, nextPhase: () => void): Promis
     return await handlers[request.kind](request as never, nextPhase);
   } catch (error) {
     if (error instanceof MissingSchemas)
-      return { kind: 'schemas-missing', uris: error.uris, detail: refusalOf(error.errors) };
+      return {
+        kind: 'schemas-missing',
+        uris: error.uris.slice(0, maxMissingUris).map((uri) => shorten(uri, maxUriLength)),
+        detail: refusalOf(error.errors),
+      };
     if (error instanceof Rejected && error.code === 'schema-invalid')
       return { kind: 'schema-refused', detail: error.detail };
     if (error instanceof RangeError) return { kind: 'stack-exhausted' };

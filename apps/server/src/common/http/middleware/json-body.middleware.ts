@@ -1,6 +1,6 @@
 import express from 'express';
 import type { NextFunction, Request, RequestHandler, Response } from 'express';
-import { LongBodies } from '../../json/long-bodies';
+import { longBodies, longBodyBytes } from '../../json/long-bodies';
 import { readBody } from '../../json/read-body';
 import { Rejected } from '../../problems/rejected';
 import { beginHash, markRequest } from './context.middleware';
@@ -12,8 +12,14 @@ export interface BodyLimits {
   readonly maxRequestBytes: number;
   /** The same for changesets, if they may be larger. */
   readonly maxChangesetBytes?: number;
-  /** The deepest nesting of a member of the body. */
+  /** The deepest nesting of a content. */
   readonly maxDepth: number;
+}
+
+interface ReaderLimits extends BodyLimits {
+  readonly inflate: boolean;
+  /** Levels of the body around a content. They do not count towards `maxDepth`. */
+  readonly outerLevels: number;
 }
 
 const withBody = new Set(['POST', 'PUT', 'PATCH', 'DELETE']);
@@ -25,10 +31,6 @@ const publicPaths: ReadonlySet<string> = new Set([
   '/v1/watch/applied',
   ...['/console/session', '/console/session/link'],
 ]);
-
-/** Reading this much takes up to some tens of milliseconds. Anything longer is read on another thread. */
-const longBytes = 64 * 1024;
-const longBodies = new LongBodies();
 
 /** The handlers of these routes read the body as a stream. */
 const streamPaths = /^\/v1\/(?:cluster\/restore|projects\/[^/]+\/import)$/;
@@ -45,13 +47,16 @@ export type Admission = (request: ContextRequest) => Promise<void>;
  * requests have their body read. The route answers the others.
  */
 export function jsonBodyMiddleware(limits: BodyLimits, admit: Admission = () => Promise.resolve()): RequestHandler[] {
-  const readAny = bodyReader({ ...limits, inflate: true });
+  const readAny = bodyReader({ ...limits, inflate: true, outerLevels: 1 });
   const { maxRequestBytes, maxChangesetBytes = 0 } = limits;
   const readChangeset = bodyReader({
-    ...{ ...limits, inflate: true },
+    ...limits,
+    inflate: true,
+    // The body, its list of items, and the item.
+    outerLevels: 3,
     maxRequestBytes: Math.max(maxRequestBytes, maxChangesetBytes),
   });
-  const readCredentials = bodyReader({ ...limits, ...credentialLimits });
+  const readCredentials = bodyReader({ ...limits, ...credentialLimits, outerLevels: 1 });
   return [
     (request, response, next) => {
       if (!withBody.has(request.method) || !hasBody(request))
@@ -73,7 +78,7 @@ export function jsonBodyMiddleware(limits: BodyLimits, admit: Admission = () => 
   ];
 }
 
-function bodyReader(limits: BodyLimits & { readonly inflate: boolean }): RequestHandler {
+function bodyReader(limits: ReaderLimits): RequestHandler {
   const { inflate } = limits;
   const read = express.raw({ type: () => true, limit: limits.maxRequestBytes, inflate });
   return (request, response, next) => {
@@ -142,14 +147,13 @@ function refuseOnceTooLarge(request: Request, response: Response, limits: BodyLi
 const tooLarge = ({ maxRequestBytes }: BodyLimits): Rejected =>
   new Rejected('payload-too-large', { detail: `The body is larger than ${maxRequestBytes} bytes.` });
 
-function parse(request: Request, response: Response, next: NextFunction, limits: BodyLimits): void {
+function parse(request: Request, response: Response, next: NextFunction, limits: ReaderLimits): void {
   const bytes = Buffer.isBuffer(request.body) ? (request.body as Uint8Array) : new Uint8Array();
   const accept = (body: unknown): void => acceptBody(request, bytes, body, next);
   const refuse = (error: unknown): void =>
     error instanceof Rejected ? sendProblem(request, response, error) : next(error);
-  // The limit is for a content, which is one level deep in the body.
-  const wanted = { bytes, maxDepth: limits.maxDepth + 1 };
-  if (bytes.length >= longBytes) return void longBodies.read(wanted).then(accept, refuse);
+  const wanted = { bytes, maxDepth: limits.maxDepth, outerLevels: limits.outerLevels };
+  if (bytes.length >= longBodyBytes) return void longBodies.read(wanted).then(accept, refuse);
   let body: unknown;
   try {
     body = readBody(wanted);
