@@ -10,6 +10,7 @@ import { HealthWatch } from './health-watch';
 import { password } from './http-target';
 import { LargeProject } from './large-project';
 import { printTable } from './load-run';
+import { waitsInTwoDimensions } from './two-dimensions';
 
 /**
  * How long others wait beside the largest requests that there are: the slowest answer of /health, which does no work of its own,
@@ -201,6 +202,7 @@ async function main(): Promise<void> {
   try {
     for (const [place, one] of cases.entries())
       if (one.name.includes(wanted)) add([one.name, ...(await measure(join(directory, String(place)), one))]);
+    for await (const row of waitsInTwoDimensions(directory, variables, wanted)) add(row);
     if ('removed'.includes(wanted)) add(await removal(join(directory, 'removed')));
     printTable(
       ['While', 'seconds', 'slowest /health, ms'],

@@ -157,7 +157,7 @@ describe('the dry run of a series', () => {
     expect(changes?.map(([change]) => Object.keys(change ?? {}))).toEqual([
       ['pointer', 'kind', 'after'],
       ['pointer', 'kind', 'after'],
-      ['pointer', 'kind'],
+      ['pointer', 'kind', 'isCut'],
     ]);
   });
 });

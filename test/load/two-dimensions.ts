@@ -1,0 +1,59 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { contentShapes } from '../support/limits/large-contents';
+import { floodsOf, largeRequests, pathOf } from '../support/limits/large-requests';
+import { createLargeState } from '../support/limits/large-state';
+import { RawClient } from '../support/limits/raw-client';
+import { parse } from 'yaml';
+import { NodeProcess } from '../support/node-process';
+import { HealthWatch } from './health-watch';
+import { password } from './http-target';
+
+/** The requests of the limits test at full size. Prints each one that exceeds 100 ms, and yields a row for each shape. */
+export async function* waitsInTwoDimensions(
+  directory: string,
+  variables: Readonly<Record<string, string>>,
+  wanted: string,
+): AsyncGenerator<readonly string[], void> {
+  const { paths } = parse(readFileSync(join(process.cwd(), 'openapi', 'openapi.yaml'), 'utf8')) as {
+    readonly paths: Readonly<Record<string, Readonly<Record<string, { readonly operationId: string }>>>>;
+  };
+  const routes = new Map(
+    Object.entries(paths).flatMap(([path, methods]) =>
+      Object.entries(methods).map(([method, { operationId }]) => [operationId, { method: method.toUpperCase(), path }]),
+    ),
+  );
+  const limited = { NODE_OPTIONS: '--max-old-space-size=512', SECRETS_KEYS: `bench:${'k'.repeat(32)}` };
+  for (const [place, [shapeName, shape]] of Object.entries(contentShapes).entries()) {
+    const name = `two dimensions: ${shapeName}`;
+    if (!name.includes(wanted)) continue;
+    const node = await NodeProcess.on(join(directory, `shape-${place}`), { ...variables, ...limited });
+    await node.start();
+    try {
+      const client = await RawClient.logIn(node.url, password);
+      const state = await createLargeState(client, shape, { nameLength: 30_000, fill: 1 });
+      const floods = floodsOf(['title', 'items', 'authors'], state).map(
+        (body) => ['openRequest', { body: body() }] as const,
+      );
+      const inputs = Object.entries(largeRequests).flatMap(([id, generate]) =>
+        generate(state).map((input) => [id, input] as const),
+      );
+      const health = await HealthWatch.of(node);
+      const from = performance.now();
+      let slowest = { ms: 0, operationId: '' };
+      for (const [operationId, input] of [...floods, ...inputs]) {
+        const route = routes.get(operationId);
+        if (!route) throw new Error(`openapi.yaml has no operation ${operationId}`);
+        const ms = await health.during(() =>
+          client.send({ ...input, ...route, path: pathOf(route.path, state, input) }),
+        );
+        if (ms > 100) process.stderr.write(`  ${operationId}: ${ms.toFixed(0)} ms\n`);
+        if (ms > slowest.ms) slowest = { ms, operationId };
+      }
+      await health.close();
+      yield [`${name} (${slowest.operationId})`, ((performance.now() - from) / 1000).toFixed(1), slowest.ms.toFixed(0)];
+    } finally {
+      await node.stop();
+    }
+  }
+}

@@ -1,0 +1,160 @@
+import { repeated, schemaShapes } from './large-contents';
+import type { LargeState } from './large-state';
+
+/** What a generator adds to the operation's own method and path. */
+export interface LargeInput {
+  /** Path parameters that differ from the defaults of `pathOf`. */
+  readonly at?: Readonly<Record<string, string>>;
+  readonly query?: string;
+  readonly body?: string;
+  readonly headers?: Readonly<Record<string, string>>;
+}
+
+type Generator = (state: LargeState) => readonly LargeInput[];
+
+/** Fills in path parameters. Those that the state has no value for get one that does not exist. */
+export function pathOf(template: string, state: LargeState, { at, query }: LargeInput): string {
+  const defaults = { key: 'large', apiKeyOrKey: state.apiKey, version: 1, name: 'short' };
+  const values: Readonly<Record<string, unknown>> = { ...state, ...defaults, ...at };
+  const path = template.replace(/\{(\w+)\}/g, (_place, name: string) => String(values[name] ?? 'unknown'));
+  return query === undefined ? path : `${path}?${query}`;
+}
+
+const plain: Generator = () => [{}];
+const queries =
+  (...all: readonly string[]): Generator =>
+  () =>
+    all.map((query) => ({ query }));
+const withApiKey: Generator = ({ apiKey }) => [{ headers: { 'x-api-key': apiKey, 'last-event-id': '0' } }];
+const withHash: Generator = ({ requestHash }) => [{ body: `{"hash":"${requestHash}"}` }];
+const withContent = (content: string, others = ''): string => `{${others}"content":${content}}`;
+const schemasOf = ({ dimensions }: LargeState): readonly string[] => schemaShapes.map((shape) => shape(dimensions));
+const inEnvironment = ({ environmentId }: LargeState) => ({ projectId: environmentId });
+
+/** Items that create configs, as many as fit into a changeset. */
+function creations({ projectId, content }: LargeState, schemaId: string): string {
+  const text = content(5);
+  const item = (index: number): string =>
+    `{"projectId":"${projectId}","key":"new-${index}","operation":"create","schemaId":"${schemaId}","content":${text}}`;
+  return `"items":[${repeated(Math.min(200, Math.floor(2_000_000 / text.length)), item)}]`;
+}
+
+const fileOf = (configs: string): string => `{"format":1,"configs":{${configs}}}`;
+
+/**
+ * Requests that reach the large state or carry large contents, by operation. They run in this order: reads and dry runs
+ * first, then writes, then deletions.
+ */
+export const largeRequests: Readonly<Record<string, Generator>> = {
+  readSnapshot: withApiKey,
+  readConfigOrSnapshot: plain,
+  readConfig: queries('raw=false', 'raw=true'),
+  watchByHeader: withApiKey,
+  watchByPath: withApiKey,
+  watchProject: () => [{ headers: { 'last-event-id': '0' } }],
+  listConfigs: ({ earlier }) => [{ query: 'include=content&q=2' }, { query: `include=content&at=${earlier}` }],
+  getConfig: ({ earlier }) => [{}, { query: `at=${earlier}` }],
+  findConfigs: queries('q=2&limit=200', 'q=2%20nnn&match=words&limit=2'),
+  listRevisions: queries('changes=true&limit=200'),
+  getRevision: plain,
+  diffRevisions: queries('from=1&to=2'),
+  listOverrides: (state) => [{ at: inEnvironment(state) }],
+  compareConfigs: ({ projectId, environmentId, earlier }) => [
+    { query: `left=${projectId}&right=${environmentId}` },
+    { query: `left=${environmentId}&right=${projectId}@${earlier}&differing=true` },
+  ],
+  listActivity: ({ projectId }) => [{ query: `projectId=${projectId}&limit=200` }],
+  proposeUndo: plain,
+  proposeReplacement: ({ projectId }) =>
+    ['7', '7'.repeat(1_000)].map((replace) => ({
+      body: JSON.stringify({ find: '2', replace, projectIds: [projectId] }),
+    })),
+  proposeRestoration: ({ earlier }) => [{ body: `{"at":"${earlier}"}` }],
+  listChangesets: queries('limit=200'),
+  getChangeset: plain,
+  listRequests: queries('limit=200'),
+  getRequest: plain,
+  listSecrets: queries('limit=200'),
+  listAuditRecords: queries('limit=200'),
+  exportConfigs: queries('format=json', 'format=yaml'),
+  validateConfig: ({ content }) => [{ at: { key: 'strict' }, body: withContent(content(5)) }],
+  validateWithSchema: ({ content, strictSchemaId: schemaId }) => [{ at: { schemaId }, body: withContent(content(5)) }],
+  assessSchemaImpact: (state) =>
+    ['{"items":false,"additionalProperties":{"items":false,"additionalProperties":false}}', schemasOf(state)[0]].map(
+      (schema) => ({ body: withContent(schema ?? '') }),
+    ),
+  importConfigs: ({ content, schemaName, dimensions }) => {
+    const config = (schema: string): string => withContent(content(5), `"schema":"${schema}",`);
+    const unknownFields = repeated(Math.floor(200_000 * dimensions.fill), (index) => `"f${index}":1`);
+    return [
+      fileOf(`"large":${config(schemaName)},"other":${config(`strict-${schemaName}`)}`),
+      fileOf(`"large":{${unknownFields}}`),
+    ].map((body) => ({ query: 'dryRun=true&onConflict=replace', body }));
+  },
+  revertChangeset: () => [{ body: '{"dryRun":true}' }],
+  updateRequest: withHash,
+  publishRequest: withHash,
+  createChangeset: (state) => [
+    { body: `{"title":"Valid","dryRun":true,${creations(state, state.schemaId)}}` },
+    { body: `{"title":"Invalid",${creations(state, state.strictSchemaId)}}` },
+  ],
+  editRequest: (state) => [{ body: `{"title":"Invalid",${creations(state, state.strictSchemaId)}}` }],
+  openRequest: ({ environmentId }) => [
+    { body: `{"title":"Promote","promotion":{"projectId":"${environmentId}","keys":["strict"]}}` },
+  ],
+  rejectRequest: withHash,
+  withdrawRequest: withHash,
+  promote: (state) => ['{"dryRun":true}', '{}'].map((body) => ({ at: inEnvironment(state), body })),
+  putSecret: () => [{ body: '{"value":"t"}' }, { body: `{"value":"${'t'.repeat(64 * 1024)}"}` }],
+  createConfig: ({ content, strictSchemaId }) => [
+    { body: withContent(content(5), `"key":"invalid","schemaId":"${strictSchemaId}",`) },
+  ],
+  updateConfig: ({ content }) => [{ at: { key: 'strict' }, body: withContent(content(5), '"expectedVersion":1,') }],
+  rollbackConfig: () => [{ body: '{"targetVersion":1,"expectedVersion":2}' }],
+  createSchema: (state) =>
+    schemasOf(state).map((schema, index) => ({ body: withContent(schema, `"name":"${index}-${state.projectId}",`) })),
+  updateSchema: (state) => [{ body: withContent(schemasOf(state)[3] ?? '', '"expectedVersion":1,') }],
+  getSchema: plain,
+  listSchemaVersions: plain,
+  getSchemaVersion: plain,
+  listSchemas: queries('limit=200'),
+  deleteSecret: plain,
+  deleteSchema: queries('dryRun=true'),
+  deleteConfig: queries('dryRun=true', 'dryRun=false'),
+  deleteProject: queries('dryRun=true&include=environments', 'include=environments'),
+};
+
+/** Operations whose work and output do not depend on contents. They only get the oversized inputs of `floodsOf`. */
+export const contentFreeOperations: readonly string[] = `
+  listProblems getProblem getHealth getReadiness getMetrics getMirror rebuildMirror verifyAudit takeBackup restoreBackup
+  getCluster addMember removeMember promoteMember demoteMember transferLeadership
+  listWebhooks createWebhook getWebhook updateWebhook deleteWebhook restoreWebhook rotateWebhookSecret testWebhook
+  listWebhookDeliveries getWebhookDelivery redeliverWebhook
+  getProtection setProtection liftProtection approveRequest confirmEmergency
+  listEnvironments createEnvironment getLastChanges restoreSchema reportApplied listInstances
+  listProjects createProject getProject updateProject restoreProject getProjectPermissions
+  listGroupRoles grantGroupRole changeGroupRole revokeGroupRole listRolesOfUser listRoles grantRole changeRole revokeRole
+  login refreshTokens logout registerUser listSessions endSessions grantLogin takeLogin getMe getPeople
+  listTokens createToken revokeToken listUsers createUser getUser updateUser deleteUser restoreUser regenerateApiKey
+`
+  .trim()
+  .split(/\s+/);
+
+/** Below the default MAX_REQUEST_BYTES of 2 MiB. */
+const floodBytes = 1_900_000;
+
+/** Invalid bodies of the largest size, which work for any operation with these body fields. */
+export function floodsOf(fields: readonly string[], { dimensions, content }: LargeState): readonly (() => string)[] {
+  const share = Math.floor(floodBytes / Math.max(1, fields.length));
+  const each = (value: string): string => `{${[...fields.map((name) => `"${name}":${value}`), '"unknown":1'].join()}}`;
+  const list = (item: string): string =>
+    `[${repeated(Math.min(100_000, Math.floor(share / (item.length + 1))), () => item)}]`;
+  const name = 'n'.repeat(Math.min(dimensions.nameLength, 1_800));
+  return [
+    () => each(list('{}')),
+    () => each(list('"a@example.com"')),
+    () => each(`"${'😀'.repeat(share / 4)}"`),
+    () => `{${repeated(999, (index) => `"${name}${index}":1`)}}`,
+    () => `{"unknown":${content(5)}}`,
+  ];
+}
