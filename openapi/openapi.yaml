@@ -28688,6 +28688,11 @@ components:
         isAdmin:
           type: boolean
           example: false
+        suspendedAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+          description: Present while the identity provider does not confirm the user, who has no access until then.
       required:
         - modIndex
         - createdAt
@@ -29153,6 +29158,11 @@ components:
         isAdmin:
           type: boolean
           example: false
+        suspendedAt:
+          type: string
+          format: date-time
+          example: 2026-01-31T12:00:00.000Z
+          description: Present while the identity provider does not confirm the user, who has no access until then.
         roles:
           type: array
           items:

@@ -12,8 +12,7 @@ const mailer = new Mailer();
 /** How often the provider was asked while the node started. */
 let askedAtStart: number;
 beforeAll(async () => {
-  // Such a provider names groups and other claims only when it is asked for them.
-  company = await CompanyAccounts.start({ isConform: true });
+  company = await CompanyAccounts.start();
   company.provider.failure = 503;
   world = await aWorld({
     ...{ ...company.variables, OIDC_REQUIRE: 'hd=example.com', OIDC_ADMIN_GROUP: 'operators' },
@@ -43,7 +42,7 @@ describe('a provider that is away', () => {
     const place = await company.signIn(new PlainBrowser(), company.aPerson().login, '/console/projects');
     expect(Object.fromEntries(place.searchParams)).toEqual({
       ...{ refused: 'provider-away', to: '/console/projects' },
-      why: expect.stringMatching(/^It could not be asked: .+\.$/),
+      why: expect.stringMatching(/^The request to the identity provider failed: .+\.$/),
     });
     await eventually('it is counted, although the browser was only sent on', async () =>
       /http_problems_total\{code="provider-away"\} 1$/m.test((await world.http('get', '/metrics')).text),

@@ -1,4 +1,3 @@
-import { PinoLogger } from 'nestjs-pino';
 import { createHash, randomBytes } from 'node:crypto';
 import { ConsensusNode } from '../../apps/server/src/consensus/consensus-node';
 import { CompanyAccounts } from '../support/company-accounts';
@@ -55,7 +54,7 @@ describe('the company account', () => {
     problemIn(await inEnvironment(), 404, 'project-not-found');
   });
 
-  it('has the groups of the newest login, which the audit trail names, and those of before if it names none', async () => {
+  it('has the groups of the latest sign-in, none if the claim is missing, and audits each change', async () => {
     const browser = new PlainBrowser();
     const { login, email } = company.aPerson({ groups: ['payments'] });
     const isAdmin = async (groups?: readonly string[]): Promise<boolean | undefined> => {
@@ -65,17 +64,10 @@ describe('the company account', () => {
     };
     expect(await isAdmin(['payments'])).toBe(false);
     expect(await isAdmin(['payments', 'operators'])).toBe(true);
-    const warn = jest.spyOn(PinoLogger.prototype, 'warn');
-    expect(await isAdmin()).toBe(true);
-    expect(warn).toHaveBeenCalledWith(expect.anything(), 'the provider names no groups: they stay as they were');
-    warn.mockClear();
-    expect(await isAdmin([])).toBe(false);
-    expect(warn).not.toHaveBeenCalledWith(expect.anything(), expect.stringContaining('names no groups'));
-    warn.mockRestore();
-    const { body } = await world.asAdmin('get', '/v1/audit?command=account.sign-in&limit=3').expect(200);
+    expect(await isAdmin()).toBe(false);
+    const { body } = await world.asAdmin('get', '/v1/audit?command=account.sign-in&limit=2').expect(200);
     expect(body.items.map(({ summary }: { summary: string }) => summary)).toEqual([
       'sign in with the company account, left "operators", "payments"',
-      'sign in with the company account',
       'sign in with the company account, joined "operators"',
     ]);
   });
@@ -97,6 +89,11 @@ describe('the company account', () => {
     company.provider.accounts.set(login, { email, name: 'Ada King' });
     await company.signIn(browser, login);
     expect(await seenBy(colleague)).toEqual([{ id, name: 'Ada King' }]);
+  });
+
+  it('signs in a user whose email address is not verified', async () => {
+    const { login, email } = company.aPerson({ email_verified: false });
+    expect((await company.loginOf(login)).user).toMatchObject({ email });
   });
 
   it('may be asked for in two tabs at the same time: each comes back to its own page', async () => {
@@ -177,16 +174,14 @@ describe('somebody whom the company account does not let in', () => {
     await company.arrive(browser, first);
     const second = await company.comeBack(browser, login);
     const place = await company.arrive(browser, second.replace(codeIn(second), codeIn(first)));
-    expect(whyOf(place)).toContain('was used before, or is too old');
+    expect(whyOf(place)).toContain('invalid_grant');
   });
 
-  it('has an address that nobody has verified, or that belongs to somebody else', async () => {
-    const unverified = company.aPerson({ email_verified: false });
-    expect(whyOf(await company.signIn(new PlainBrowser(), unverified.login))).toContain('has not verified');
+  it('has the email address of another user, and does not know their password', async () => {
     const { email } = company.aPerson();
     await world.aUser({ email });
     const browser = new PlainBrowser();
-    const place = await company.signIn(browser, company.aPerson({ email }).login);
+    const place = await company.signIn(browser, company.aPerson({ email, email_verified: false }).login);
     expect(place.searchParams.get('link')).toBe(email);
     expect((await company.sessionOf(browser)).user).toBeNull();
   });

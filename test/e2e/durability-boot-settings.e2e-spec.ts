@@ -36,6 +36,7 @@ const wrongValues: Readonly<Record<string, string>> = {
   OIDC_CLIENT_ID: '\t',
   OIDC_CLIENT_SECRET: `${hidden}${'x'.repeat(4096)}`,
   OIDC_NAME: 'two\nlines',
+  OIDC_SCOPES: '"openid"',
   OIDC_GROUPS_CLAIM: '\t',
   OIDC_REQUIRE: 'hd',
   OIDC_ADMIN_GROUP: 'x'.repeat(201),

@@ -24,6 +24,10 @@ const neverRejected = new Set([
   'account.renew@1',
   'account.change-groups@1',
   'account.refuse@1',
+  'account.note-failed-check@1',
+  'account.suspend@1',
+  'account.resume@1',
+  'user.unlink@1',
   'secret.reseal@1',
   'webhook.encrypt-urls@1',
 ]);

@@ -35,6 +35,7 @@ import { environmentSteps } from './golden-environment-steps';
 import { schemaOwnerSteps } from './golden-owner-steps';
 import { requestSteps } from './golden-request-steps';
 import { schemaReturnSteps, userReturnSteps, webhookReturnSteps } from './golden-return-steps';
+import { suspensionSteps } from './golden-suspension-steps';
 import { tokenSteps } from './golden-token-steps';
 import { webhookPauseSteps, webhookSteps } from './golden-webhook-steps';
 import { secretSteps } from './golden-secret-steps';
@@ -295,4 +296,5 @@ export const goldenSteps: readonly GoldenStep[] = [
   ...[...webhookReturnSteps, ...userReturnSteps, ...requestSteps, ...chatSteps],
   ...[...accountSteps, ...secretSteps, ...accountNameSteps, ...schemaOwnerSteps],
   ...chatEncryptionSteps,
+  ...suspensionSteps,
 ];

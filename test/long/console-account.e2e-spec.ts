@@ -7,7 +7,7 @@ import { CompanyAccounts } from '../support/company-accounts';
 import { ConsoleUser } from '../support/console-page';
 import { describeConsole } from '../support/console-suite';
 import { launchChromium } from '../support/documentation-page';
-import { signInAtProvider, stayOnThisMachine } from '../support/provider-pages';
+import { allowOfflineAccess, signInAtProvider, stayOnThisMachine } from '../support/provider-pages';
 import type { TestProject, World } from '../support/world';
 import { aWorld } from '../support/world';
 
@@ -130,6 +130,7 @@ describeConsole("signing in to the console with the company's account", () => {
     await page.getByText('This is not the password').waitFor();
     await password().fill(before.password);
     await button('Go on with Example').click();
+    await allowOfflineAccess(page);
     await heading('Members').waitFor();
     await page.getByRole('cell', { name: email }).waitFor();
     expect(new URL(page.url()).pathname).toBe(`/console${members}`);
@@ -145,6 +146,7 @@ describeConsole("signing in to the console with the company's account", () => {
     await signOut();
     await other.getByText('You have signed out in another tab').waitFor();
     await leave(other).click();
+    await allowOfflineAccess(other);
     await heading('My logins', other).waitFor();
     await button('Your account').waitFor();
     expect(user.complaints).toEqual([]);
@@ -161,6 +163,7 @@ describeConsole("signing in to the console with the company's account", () => {
     await page.getByLabel('Find configs, projects, schemas and screens').fill('anything');
     await heading('Your login has ended').waitFor();
     const [tab] = await Promise.all([page.waitForEvent('popup'), leave().click()]);
+    await allowOfflineAccess(tab);
     await heading('You are signed in', tab).waitFor();
     await heading('Your login has ended').waitFor({ state: 'hidden' });
     await page.keyboard.press('Escape');

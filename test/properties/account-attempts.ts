@@ -2,9 +2,12 @@ import { changeGroups } from '../../apps/server/src/accounts/commands/change-gro
 import { grantLogin } from '../../apps/server/src/accounts/commands/grant-login.command';
 import { linkAccount } from '../../apps/server/src/accounts/commands/link-account.command';
 import { nameAccount } from '../../apps/server/src/accounts/commands/name-account.command';
+import { noteFailedCheck } from '../../apps/server/src/accounts/commands/note-failed-check.command';
 import { refuseAccount } from '../../apps/server/src/accounts/commands/refuse-account.command';
 import { renewAccount } from '../../apps/server/src/accounts/commands/renew-account.command';
+import { resumeAccount } from '../../apps/server/src/accounts/commands/resume-account.command';
 import { signIn } from '../../apps/server/src/accounts/commands/sign-in.command';
+import { suspendAccount } from '../../apps/server/src/accounts/commands/suspend-account.command';
 import { takeLogin } from '../../apps/server/src/accounts/commands/take-login.command';
 import { loginGrants } from '../../apps/server/src/accounts/login-grants.table';
 import { providerSessions } from '../../apps/server/src/accounts/provider-sessions.table';
@@ -12,6 +15,7 @@ import { revokeGroupRole } from '../../apps/server/src/projects/commands/revoke-
 import { setGroupRole } from '../../apps/server/src/roles/commands/set-group-role.command';
 import { groupRoles } from '../../apps/server/src/roles/roles.table';
 import { accounts as accountRows } from '../../apps/server/src/users/accounts.table';
+import { unlinkUser } from '../../apps/server/src/users/commands/unlink-user.command';
 import type { Maker } from './attempt';
 import { makes } from './attempt';
 import type { Surroundings } from './surroundings';
@@ -80,6 +84,13 @@ export const accounts: readonly Maker[] = [
   makes(renewAccount, (a) => ({ ...aSession(a), token: a.mint('sealed') })),
   makes(changeGroups, (a) => ({ ...aSession(a), ...provided(a) })),
   makes(refuseAccount, (a) => ({ ...aSession(a), withTokens: a.pick.chance(0.5) })),
+  makes(noteFailedCheck, (a) => {
+    const { userId, askedAt } = aSession(a);
+    return { userId, askedAt: a.orNull(() => askedAt), token: a.mint('sealed') };
+  }),
+  makes(suspendAccount, (a) => ({ ...aSession(a), reason: a.pick.of(['rejected', 'unconfirmed'] as const) })),
+  makes(resumeAccount, (a) => ({ userId: aSession(a).userId })),
+  makes(unlinkUser, (a) => ({ userId: aSession(a).userId })),
   makes(grantLogin, (a) => ({
     ...{ code: a.mint('code'), answerHash: a.orNull(() => 'an answer'), machine: text(a.pick, 'machine') },
   })),

@@ -45,6 +45,7 @@ export const commandsWithoutEvents: readonly string[] = [
   ...['secret.delete', 'secret.reseal'],
   // Rights are looked up when they are needed.
   ...['account.link', 'account.name', 'account.renew', 'account.change-groups', 'account.refuse', 'login-grant.give'],
+  ...['account.note-failed-check', 'account.suspend', 'account.resume', 'user.unlink'],
   ...['group-role.set', 'group-role.revoke'],
   // Nobody has seen it for a day.
   ...['project.remove-part', 'project.remove', 'schema.remove', 'webhook.remove', 'user.remove'],

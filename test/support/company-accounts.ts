@@ -13,16 +13,28 @@ export interface PageLogin {
 const isConsole = (url: string): boolean => /^http:[^?]*\/console\/(\?|$|#|projects)/.test(url);
 const isCallback = (url: string): boolean => url.includes('/console/session/callback');
 
+export interface TestProvider {
+  readonly issuer: string;
+  readonly accounts: Map<string, ProvidedAccount>;
+  close(): Promise<void>;
+}
+
 /** A provider with accounts, and one address at which people find the nodes that `serve` names. */
-export class CompanyAccounts {
+export class CompanyAccounts<Provider extends TestProvider = IdentityProvider> {
   private constructor(
-    readonly provider: IdentityProvider,
+    readonly provider: Provider,
     private readonly balancer: Balancer,
   ) {}
 
-  static async start(options: Parameters<typeof IdentityProvider.start>[1] = {}): Promise<CompanyAccounts> {
+  static start(): Promise<CompanyAccounts> {
+    return CompanyAccounts.with((publicUrl) => IdentityProvider.start(publicUrl));
+  }
+
+  static async with<Provider extends TestProvider>(
+    start: (publicUrl: string) => Promise<Provider>,
+  ): Promise<CompanyAccounts<Provider>> {
     const balancer = await Balancer.start();
-    return new CompanyAccounts(await IdentityProvider.start(balancer.url, options), balancer);
+    return new CompanyAccounts(await start(balancer.url), balancer);
   }
 
   async close(): Promise<void> {
@@ -58,20 +70,27 @@ export class CompanyAccounts {
   /** Signs in at the provider, and returns with which address it sends the browser back. */
   async comeBack(browser: PlainBrowser, login: string, to = '/console/'): Promise<string> {
     const start = `${this.url}/console/session/provider?to=${encodeURIComponent(to)}`;
-    const until = (url: string): boolean => isCallback(url) || isConsole(url);
-    const asked = await browser.open(start, { until });
-    if (asked.status === 0) return asked.url;
-    const consent = await browser.submit(asked, { login, password: 'any' }, until);
-    return consent.status === 0 ? consent.url : (await browser.submit(consent, {}, until)).url;
+    return this.#follow(browser, start, login, (url) => isCallback(url) || isConsole(url));
   }
 
   /** Returns where in the console the browser ends up. */
   async signIn(browser: PlainBrowser, login: string, to?: string): Promise<URL> {
-    return this.arrive(browser, await this.comeBack(browser, login, to));
+    return this.arrive(browser, await this.comeBack(browser, login, to), login);
   }
 
-  async arrive(browser: PlainBrowser, address: string): Promise<URL> {
-    return new URL((await browser.open(address, { until: isConsole })).url);
+  /** Opens the callback URL, and gives consent if the node sends the browser to the provider again. */
+  async arrive(browser: PlainBrowser, address: string, login = ''): Promise<URL> {
+    return new URL(await this.#follow(browser, address, login, isConsole));
+  }
+
+  /** Submits the provider's login and consent forms until the browser is redirected to a URL that matches. */
+  async #follow(browser: PlainBrowser, url: string, login: string, until: (url: string) => boolean): Promise<string> {
+    let page = await browser.open(url, { until });
+    for (let forms = 0; page.status !== 0; forms++) {
+      if (forms === 4) throw new Error(`the sign-in is stuck at ${page.url}: ${page.status} ${page.text}`);
+      page = await browser.submit(page, { login, username: login, password: 'any' }, until);
+    }
+    return page.url;
   }
 
   /** The login of somebody in a new browser. */

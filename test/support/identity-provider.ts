@@ -42,8 +42,11 @@ export class IdentityProvider {
     readonly issuer: string,
   ) {}
 
-  /** `publicUrl`: of the node. `isConform`: the provider names groups only when it is asked, not in the token. */
-  static async start(publicUrl: string, { isConform = false } = {}): Promise<IdentityProvider> {
+  /**
+   * `publicUrl` is the node's. The provider keeps its default behaviour: a refresh token needs `prompt=consent`, and
+   * groups are in the userinfo response only.
+   */
+  static async start(publicUrl: string): Promise<IdentityProvider> {
     const server = createServer();
     server.listen(0, '127.0.0.1');
     await once(server, 'listening');
@@ -60,9 +63,7 @@ export class IdentityProvider {
       ],
       claims: { openid: ['sub'], email: ['email', 'email_verified'], profile: ['name'], groups: ['groups', 'hd'] },
       scopes: ['openid', 'email', 'profile', 'groups', 'offline_access'],
-      conformIdTokenClaims: isConform,
       pkce: { required: () => true },
-      issueRefreshToken: async () => true,
       cookies: { keys: ['keys of a test'] },
       jwks: { keys: [{ ...generateKeyPairSync('rsa', { modulusLength: 2048 }).privateKey.export({ format: 'jwk' }) }] },
       ttl: {

@@ -52,7 +52,7 @@ export class PlainBrowser {
     fields: Readonly<Record<string, string>>,
     until?: (url: string) => boolean,
   ): Promise<Page> {
-    const action = /<form[^>]*action="([^"]+)"/.exec(text)?.[1] ?? url;
+    const action = /<form[^>]*action="([^"]+)"/.exec(text)?.[1]?.replaceAll('&amp;', '&') ?? url;
     const body = new URLSearchParams(fields);
     for (const [, name = '', value = ''] of text.matchAll(/<input type="hidden" name="([^"]+)" value="([^"]*)"/g))
       body.set(name, value);

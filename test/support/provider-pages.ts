@@ -6,10 +6,15 @@ export async function signInAtProvider(page: Page, login: string, between = (): 
   await page.getByPlaceholder('Enter any login').fill(login);
   await page.getByPlaceholder('and password').fill('any');
   await page.getByRole('button', { name: 'Sign-in', exact: true }).click();
-  const goOn = page.getByRole('button', { name: 'Continue', exact: true });
-  await goOn.waitFor();
+  await page.getByRole('button', { name: 'Continue', exact: true }).click();
+  await allowOfflineAccess(page, between);
+}
+
+/** Answers the consent prompt that the node asks for at each sign-in, because it gets no refresh token without one. */
+export async function allowOfflineAccess(page: Page, between = (): void => undefined): Promise<void> {
+  await page.getByText('offline access').first().waitFor();
   between();
-  await goOn.click();
+  await page.getByRole('button', { name: 'Continue', exact: true }).click();
 }
 
 /** The provider's pages want a font from elsewhere. Nothing leaves this machine. */

@@ -19,6 +19,10 @@ export type LoginState =
       readonly validUntil: number;
       /** Whether the user signs in with the company's account, and so may know no password. */
       readonly hasAccount?: boolean;
+      /** When to renew the session through the identity provider; set only if that issues no refresh token. */
+      readonly renewAt?: number;
+      /** For admins: the number of active users without a refresh token. */
+      readonly shortSessions?: number;
     }
   /** The browser or the node does not allow a login here. */
   | { readonly is: 'refused'; readonly reason: string };
@@ -36,6 +40,8 @@ interface SessionAnswer {
   readonly hasAccount?: boolean;
   readonly accessToken?: string;
   readonly expiresIn?: number;
+  readonly renewIn?: number;
+  readonly shortSessions?: number;
 }
 
 /** A token is renewed when it is valid for less than this, so that none expires on its way. */
@@ -161,7 +167,8 @@ class Login {
     return this.#renewing;
   }
 
-  #applySession({ user, accessToken = '', expiresIn = 0, provider, hasAccount }: SessionAnswer): void {
+  #applySession(answer: SessionAnswer): void {
+    const { user, accessToken = '', expiresIn = 0, provider, hasAccount, renewIn, shortSessions } = answer;
     this.provider.set(provider);
     const before = this.state.get();
     this.#hasActed = false;
@@ -172,7 +179,8 @@ class Login {
       sessionStorage.setItem(ownerName, user.id);
       // Short-lived tokens are renewed in the last fifth of their time, and not immediately.
       const validUntil = Date.now() + Math.max(expiresIn * 1000, marginMs + expiresIn * 800);
-      this.state.set({ is: 'in', user, accessToken, validUntil, hasAccount });
+      const renewAt = renewIn === undefined ? undefined : Date.now() + renewIn * 1000;
+      this.state.set({ is: 'in', user, accessToken, validUntil, hasAccount, renewAt, shortSessions });
     } else if (before.is !== 'left') {
       const lastUser = before.is === 'in' ? before.user : before.is === 'out' ? before.lastUser : undefined;
       this.state.set({ is: 'out', lastUser });

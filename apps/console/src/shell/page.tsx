@@ -16,6 +16,7 @@ import { Keys } from './keys';
 import { Navigation } from './navigation';
 import { NodeBanner } from './node-banner';
 import { Palette } from './palette';
+import { ShortSessions } from './short-sessions';
 
 /** The frame of every screen. Without a login, the sign-in is shown instead, at the same address. */
 export function Page() {
@@ -60,6 +61,7 @@ function Shell({ endedFor }: { endedFor: Parameters<typeof EndedLogin>[0]['user'
       {isMenuOpen && <div className="veil" onClick={menu.close} />}
       <main id="content" tabIndex={-1}>
         <NodeBanner />
+        <ShortSessions />
         <Outlet />
       </main>
       <EndedLogin user={endedFor} />

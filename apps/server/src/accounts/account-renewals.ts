@@ -1,122 +1,123 @@
-import { Inject, Injectable } from '@nestjs/common';
-import type { OnModuleInit } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
+import type { OnModuleDestroy, OnModuleInit } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
-import { kidOf } from '../common/sealing';
-import { ENVIRONMENT } from '../common/settings/env';
-import type { Environment } from '../common/settings/env';
+import { setTimeout as wait } from 'node:timers/promises';
 import { ConsensusService } from '../consensus/consensus.service';
 import type { LeaderTask } from '../consensus/leader-tasks';
 import { LeaderTasks } from '../consensus/leader-tasks';
-import { hasGroups } from './account.rules';
-import { AccountsService } from './accounts.service';
-import { providerSessions } from './provider-sessions.table';
-import type { ProviderSessionEntity } from './provider-session.entity';
-import { changeGroups } from './commands/change-groups.command';
-import { refuseAccount } from './commands/refuse-account.command';
-import { renewAccount } from './commands/renew-account.command';
+import { accounts, hasAccount } from '../users/accounts.table';
+import { isSuspended } from '../users/suspension.rules';
+import { AccountCheck } from './account-check';
+import { suspendAccount } from './commands/suspend-account.command';
 import { Provider } from './provider';
+import type { ProviderFailure } from './provider-errors';
+import { providerSessions } from './provider-sessions.table';
 
-/** Less than a quarter of an hour, because it takes time too to find who is due and to ask. */
-const everyMs = 14 * 60_000;
-const weekMs = 7 * 24 * 3_600_000;
-/** How often the leader looks for those who are due. */
-const lookMs = 10_000;
-/** How long it leaves a provider alone that has not answered. */
-const restMs = 60_000;
-const atOnce = 4;
+const minuteMs = 60_000;
+const checkIntervalMs = 10 * minuteMs;
+const retryIntervalMs = minuteMs;
+const scanIntervalMs = 10_000;
+/** A round is cut short after this long, so that slow checks do not hold up accounts that have become due. */
+const maxRoundMs = 30_000;
+const concurrency = 8;
+const shutdownMs = 1_000;
 
-/**
- * Asks the provider about everybody who has signed in, so that whoever has left is out within a quarter of an hour. Nobody is
- * logged out when the provider is away, or when the key is lost with which their refresh token is encrypted.
- */
+/** Schedules the leader's periodic check of every SSO account with the identity provider. */
 @Injectable()
-export class AccountRenewals implements LeaderTask, OnModuleInit {
-  readonly name = 'ask the provider who is still there';
-  #isRunning = false;
-  #lookedAt = 0;
-  /** Who could not be asked, and when: the others come first. */
-  readonly #triedAt = new Map<string, number>();
+export class AccountRenewals implements LeaderTask, OnModuleInit, OnModuleDestroy {
+  readonly name = 'check SSO accounts';
+  #round: Promise<void> | undefined;
+  #term: number | undefined;
+  #scannedAt = 0;
+  #isStopped = false;
+  /** The start of the last check, for each user whose last check failed. */
+  readonly #failedAt = new Map<string, number>();
 
   constructor(
     private readonly consensus: ConsensusService,
     private readonly tasks: LeaderTasks,
-    private readonly accounts: AccountsService,
     private readonly provider: Provider,
+    private readonly check: AccountCheck,
     private readonly logger: PinoLogger,
-    @Inject(ENVIRONMENT) private readonly environment: Pick<Environment, 'oidcAdminGroup'>,
   ) {}
 
   onModuleInit(): void {
     if (this.provider.isOn) this.tasks.register(this);
   }
 
-  /** Only begins it: the provider may take long to answer. */
+  /** Gives checks in progress a moment to store their rotated refresh tokens. */
+  async onModuleDestroy(): Promise<void> {
+    this.#isStopped = true;
+    await Promise.race([this.#round, wait(shutdownMs, undefined, { ref: false })]);
+  }
+
+  /** Only starts a round: the provider may be slow, and the leader's other tasks must not wait. */
   async perform(): Promise<void> {
     const { now } = this.consensus;
-    if (this.#isRunning || now - this.#lookedAt < lookMs) return;
-    this.#lookedAt = now;
-    this.#isRunning = true;
-    void this.#askForAll(now).finally(() => (this.#isRunning = false));
+    const { term } = this.consensus.status();
+    // A new leader skips one scan, because the previous one may still be storing a rotated token.
+    if (term !== this.#term) [this.#term, this.#scannedAt] = [term, now];
+    if (now - this.#scannedAt < scanIntervalMs) return;
+    this.#scannedAt = now;
+    void this.checkDueAccounts();
   }
 
-  async #askForAll(now: number): Promise<void> {
-    const due = [...this.consensus.state.of(providerSessions).all()].filter((session) => this.#isDue(session, now));
-    const lostKeys: string[] = [];
-    const askOneByOne = async (): Promise<void> => {
-      // Where two nodes bring the same refresh token, the provider takes it for stolen.
-      for (let one = due.pop(); one && this.consensus.status().role === 'leader'; one = due.pop()) {
-        this.#triedAt.set(one.userId, now);
-        if (await this.#ask(one)) this.#triedAt.delete(one.userId);
-        else lostKeys.push(kidOf(one.token));
+  /** Runs a round, or joins the one in progress. */
+  checkDueAccounts(): Promise<void> {
+    return (this.#round ??= this.#runRound().finally(() => (this.#round = undefined)));
+  }
+
+  async #runRound(): Promise<void> {
+    const queue = this.#dueUserIds().values();
+    const endsAt = performance.now() + maxRoundMs;
+    const failures: ProviderFailure[] = [];
+    const work = async (): Promise<void> => {
+      for (const userId of queue) {
+        // If two nodes present the same refresh token, the provider treats it as stolen.
+        if (this.#isStopped || this.consensus.status().role !== 'leader' || performance.now() > endsAt) return;
+        const failure = await this.#checkAccount(userId);
+        if (failure) failures.push(failure);
       }
     };
-    // Each failure ends one of them: a provider that is away is asked a few times, and later again for others.
-    const ends = await Promise.allSettled(Array.from({ length: atOnce }, askOneByOne));
-    this.#tellLost(lostKeys);
-    const failed = ends.find((end) => end.status === 'rejected');
-    if (!failed) return;
-    this.#lookedAt = now + restMs;
-    this.logger.warn({ err: failed.reason }, 'the provider did not say who is still there');
+    await Promise.all(Array.from({ length: concurrency }, work));
+    const [first] = failures;
+    if (first)
+      this.logger.warn({ accounts: failures.length, ...first }, 'SSO account checks failed and will be retried');
   }
 
-  #tellLost(kids: readonly string[]): void {
-    if (kids.length === 0) return;
-    const keys = Array.from(new Set(kids), (kid) => JSON.stringify(kid)).join(', ');
-    this.logger.warn(
-      { people: kids.length },
-      `the provider cannot be asked whether some people are still there: this node has no key ${keys}, with which their refresh tokens are encrypted. They stay signed in. Add the key to SECRETS_KEYS again, or let them sign in anew`,
-    );
-  }
-
-  #isDue({ userId, askedAt, refusedAt }: ProviderSessionEntity, now: number): boolean {
-    if (refusedAt !== null) return now - Date.parse(refusedAt) >= weekMs;
-    return now - Math.max(Date.parse(askedAt), this.#triedAt.get(userId) ?? 0) >= everyMs;
-  }
-
-  /** Resolves with false if the provider cannot be asked, because the key for the refresh token is lost. */
-  async #ask({ userId, token, askedAt, refusedAt }: ProviderSessionEntity): Promise<boolean> {
-    const about = { userId, askedAt };
-    if (refusedAt !== null) {
-      await this.consensus.executeAsSystem(refuseAccount, { ...about, withTokens: true });
-      return true;
+  async #checkAccount(userId: string): Promise<ProviderFailure | undefined> {
+    const previousFailureAt = this.#failedAt.get(userId);
+    this.#failedAt.set(userId, this.consensus.now);
+    try {
+      const failure = await this.check.run(userId, previousFailureAt);
+      if (!failure) this.#failedAt.delete(userId);
+      return failure;
+    } catch (error) {
+      this.logger.warn({ err: error, userId }, 'could not store the result of an SSO account check');
+      return undefined;
     }
-    const refreshToken = this.accounts.openToken(token);
-    if (refreshToken === undefined) return false;
-    const renewal = await this.provider.renew(refreshToken);
-    if (!renewal) {
-      await this.consensus.executeAsSystem(refuseAccount, { ...about, withTokens: false });
-      return true;
+  }
+
+  /** Longest unchecked first. A failed attempt counts as a check, so failing accounts cannot starve the others. */
+  #dueUserIds(): readonly string[] {
+    const { state, now } = this.consensus;
+    const due = new Map<string, number>();
+    for (const { userId } of [...state.of(accounts).all(), ...state.of(providerSessions).all()]) {
+      const intervalMs = this.#intervalOf(userId);
+      const confirmedAt = Date.parse(state.of(providerSessions).get(userId)?.askedAt ?? '') || 0;
+      const checkedAt = Math.max(confirmedAt, this.#failedAt.get(userId) ?? 0);
+      if (now - checkedAt >= intervalMs) due.set(userId, checkedAt);
     }
-    // Some providers give a new token each time, and the old one never works again. Others never give one: theirs is encrypted
-    // anew, so that an old key can go.
-    const next = this.accounts.sealToken(renewal.refreshToken ?? refreshToken);
-    const { result } = await this.consensus.executeAsSystem(renewAccount, { ...about, token: next });
-    const provided = { groups: renewal.groups, adminGroup: this.environment.oidcAdminGroup };
-    // Some providers know no groups at all.
-    if (provided.groups === null && !hasGroups(this.consensus.state, userId, { ...provided, groups: [] }))
-      this.logger.warn({ userId }, 'the provider names no groups: they stay as they were');
-    if (result.askedAt !== null && !hasGroups(this.consensus.state, userId, provided))
-      await this.consensus.executeAsSystem(changeGroups, { userId, askedAt: result.askedAt, ...provided });
-    return true;
+    return [...due].sort(([, one], [, other]) => one - other).map(([userId]) => userId);
+  }
+
+  /** Infinity if a check could change nothing. */
+  #intervalOf(userId: string): number {
+    const { state } = this.consensus;
+    const session = state.of(providerSessions).get(userId);
+    if (isSuspended(state, userId) || !hasAccount(state, userId)) return session?.token ? checkIntervalMs : Infinity;
+    const isUpgrading = state.clusterVersion < (suspendAccount.since ?? 1);
+    if (isUpgrading && (!session || session.refusedAt !== null)) return Infinity;
+    return this.#failedAt.has(userId) || session?.refusedAt ? retryIntervalMs : checkIntervalMs;
   }
 }

@@ -5,7 +5,7 @@ import { providerSessions } from './provider-sessions.table';
 
 /** The groups that the provider names for somebody now. */
 export interface ProvidedGroups {
-  /** Null if it names none: then they stay as they are. */
+  /** Null if they are unknown: then they stay as they are. */
   readonly groups: readonly string[] | null;
   /** The members of this group are system administrators. */
   readonly adminGroup: string | null;

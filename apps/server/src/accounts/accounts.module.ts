@@ -1,6 +1,7 @@
 import { Module } from '@nestjs/common';
 import { AuthModule } from '../auth/auth.module';
 import { UsersModule } from '../users/users.module';
+import { AccountCheck } from './account-check';
 import { AccountRenewals } from './account-renewals';
 import { AccountsService } from './accounts.service';
 import { LoginGrantsController } from './login-grants.controller';
@@ -10,7 +11,7 @@ import { Provider } from './provider';
 @Module({
   imports: [AuthModule, UsersModule],
   controllers: [LoginGrantsController],
-  providers: [AccountRenewals, AccountsService, LoginGrants, Provider],
+  providers: [AccountCheck, AccountRenewals, AccountsService, LoginGrants, Provider],
   exports: [AccountsService, Provider],
 })
 export class AccountsModule {}

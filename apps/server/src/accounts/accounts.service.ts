@@ -15,16 +15,30 @@ import { ConsensusService } from '../consensus/consensus.service';
 import { Keyring } from '../encryption/keyring';
 import { CredentialCheck } from '../users/credential-check';
 import { PasswordWork } from '../users/password-work';
+import { isSuspended } from '../users/suspension.rules';
+import type { UserEntity } from '../users/user.entity';
 import { users } from '../users/users.table';
-import { accounts } from '../users/accounts.table';
+import { accounts, hasAccount } from '../users/accounts.table';
 import { linkAccount } from './commands/link-account.command';
 import { nameAccount } from './commands/name-account.command';
+import { resumeAccount } from './commands/resume-account.command';
 import { signIn } from './commands/sign-in.command';
 import { tokenPurpose } from './encrypted-tokens';
 import type { ProvidedPerson } from './provider';
+import type { ProviderSessionEntity } from './provider-session.entity';
+import { providerSessions } from './provider-sessions.table';
 
 /** An account that somebody has signed in with, and whose address a user here has. */
 export type UnlinkedAccount = Pick<ProvidedPerson, 'issuer' | 'subject' | 'email'>;
+
+export interface ShortSessions {
+  /** Seconds until the console should renew the session through the identity provider. */
+  readonly renewIn?: number;
+  /** The number of active users without a refresh token. */
+  readonly shortSessions?: number;
+}
+
+const renewAfterMs = 5 * 60_000;
 
 @Injectable()
 export class AccountsService {
@@ -55,14 +69,41 @@ export class AccountsService {
     const payload = {
       ...{ issuer, subject, email, name, familyId, tokenHash, ttlMs: sessionTtlMs(this.environment) },
       ...{ groups, adminGroup: this.environment.oidcAdminGroup },
-      token: refreshToken === null ? null : this.sealToken(refreshToken),
+      token: refreshToken === null ? this.#storedToken(issuer, subject) : this.sealToken(refreshToken),
       newUserId: randomUUID(),
       newPasswordHash: isKnown ? null : await this.#unknownPassword(context),
     };
     const { userId } = (await this.consensus.execute(signIn, payload, context)).result;
+    if (isSuspended(this.consensus.state, userId)) await this.consensus.executeAsSystem(resumeAccount, { userId });
     await this.#keepName(person);
-    if (groups === null) this.logger.warn({ userId }, 'the provider names no groups: they stay as they were');
+    if (groups === null)
+      this.logger.warn({ userId }, "the identity provider did not list the user's groups, so they are unchanged");
+    if (payload.token === '')
+      this.logger.warn(
+        { userId },
+        'the identity provider issued no refresh token, so the sessions and API tokens of this user work only for 15 minutes after each sign-in. Allow the refresh_token grant and the offline_access scope for this client',
+      );
     return this.auth.begun(userId, token, context, { isBound: true });
+  }
+
+  /** The refresh token of an earlier sign-in, if its checks have not failed; otherwise the empty string. */
+  #storedToken(issuer: string, subject: string): string {
+    const { state } = this.consensus;
+    const session = state.of(providerSessions).get(state.of(accounts).get(issuer, subject)?.userId ?? '');
+    return session?.refusedAt === null ? session.token : '';
+  }
+
+  /** Tells the console when to sign in again if there is no refresh token, and tells admins how many users have none. */
+  describeShortSessions({ id, isAdmin }: Pick<UserEntity, 'id' | 'isAdmin'>): ShortSessions {
+    const { state, now } = this.consensus;
+    const isShort = ({ userId, token }: ProviderSessionEntity): boolean =>
+      token === '' && hasAccount(state, userId) && !isSuspended(state, userId);
+    const own = state.of(providerSessions).get(id);
+    const count = isAdmin ? [...state.of(providerSessions).all()].filter(isShort).length : 0;
+    return {
+      ...(own && isShort(own) && { renewIn: Math.max(0, Date.parse(own.askedAt) + renewAfterMs - now) / 1000 }),
+      ...(count > 0 && { shortSessions: count }),
+    };
   }
 
   /** Whoever knows the password of the user may sign in with the account from now on. */

@@ -5,8 +5,8 @@ describe('what the provider says of somebody', () => {
     ['a list', ['a', '/b'], ['a', '/b']],
     ['one group as a text', 'a', ['a']],
     ['no groups', [], []],
-    ['nothing', undefined, null],
-    ['something else', { src: 'link' }, null],
+    ['a missing claim', undefined, []],
+    ['something else', { src: 'link' }, []],
     ['groups that no role can name', ['a', 1, '', 'b\u0000', '\ud800', 'x'.repeat(251)], ['a']],
   ])('has groups: %s', (_what, stated, expected) => {
     expect(groupsIn({ groups: stated }, 'groups')).toEqual(expected);
@@ -24,10 +24,10 @@ describe('what the provider says of somebody', () => {
     expect([nameIn({}), nameIn({ name: 7 }), nameIn({ name: ' \t' })]).toEqual([null, null, null]);
   });
 
-  it('has an address, of which the provider does not say that nobody has verified it', () => {
+  it('has an email address, which need not be verified', () => {
     expect(emailIn({ email: 'Ada@Example.com' })).toBe('ada@example.com');
     expect(emailIn({ email: 'no address', upn: 'ada@example.com' })).toBe('ada@example.com');
-    expect(() => emailIn({ email: 'ada@example.com', email_verified: false })).toThrow('has not verified');
+    expect(emailIn({ email: 'ada@example.com', email_verified: false })).toBe('ada@example.com');
     expect(() => emailIn({ email: 'a\u0000b@example.com' })).toThrow('gives no e-mail address');
   });
 });

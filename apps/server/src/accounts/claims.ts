@@ -9,11 +9,14 @@ const mostGroups = 1_000;
 const isGroup = (value: unknown): value is string =>
   typeof value === 'string' && /^[^\p{Cc}]{1,250}$/u.test(value) && value.isWellFormed();
 
-/** Null if the provider names none, which is another thing than an empty list. Without those that no role can name. */
+/**
+ * The groups that a role can refer to. A missing claim means no groups: Keycloak, Dex, Okta and Entra omit an empty list.
+ * Returns null if the groups are unknown, because Entra sent an overage pointer in place of a list that is too long.
+ */
 export function groupsIn(claims: Claims, claim: string): readonly string[] | null {
-  const stated = claims[claim];
-  const listed = typeof stated === 'string' ? [stated] : stated;
-  return Array.isArray(listed) ? listed.filter(isGroup).slice(0, mostGroups) : null;
+  const value = claims[claim];
+  if (value === undefined && Object.hasOwn(Object(claims['_claim_names']), claim)) return null;
+  return [value].flat().filter(isGroup).slice(0, mostGroups);
 }
 
 /** The first of these that the account lacks. A claim that is a list needs the value among others. */
@@ -30,10 +33,8 @@ export function nameIn({ name }: Claims): string | null {
   return shown === '' ? null : shown;
 }
 
-/** Only a name for people: an account is known by its subject. */
+/** The address need not be verified: an account is identified by its subject, and linking one takes the password. */
 export function emailIn(claims: Claims): string {
-  if (claims['email_verified'] === false)
-    reject('sign-in-refused', 'The provider has not verified the e-mail address of the account.');
   const address = [claims['email'], claims['preferred_username'], claims['upn']].find(isAddress);
   return address === undefined
     ? reject('sign-in-refused', 'The provider gives no e-mail address for the account. It needs the scope email.')

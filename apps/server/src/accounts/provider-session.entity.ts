@@ -15,9 +15,10 @@ export class ProviderSessionEntity {
   })
   readonly userId: string;
 
-  @Column({ type: 'text', comment: "The provider's refresh token, encrypted; empty after a refusal." })
+  @Column({ type: 'text', comment: 'The encrypted refresh token; empty if there is none.' })
   readonly token: string;
 
+  /** When the provider last confirmed the account. */
   @Column({ ...timestamp, name: 'asked_at' })
   readonly askedAt: string;
 
@@ -25,7 +26,7 @@ export class ProviderSessionEntity {
     ...timestamp,
     name: 'refused_at',
     nullable: true,
-    comment: 'Since when the provider knows the user no more.',
+    comment: 'The first failed check since the last confirmation.',
   })
   readonly refusedAt: string | null;
 

@@ -11,11 +11,14 @@ beforeAll(async () => (openId = await SigningProvider.start()));
 afterAll(() => openId.close());
 
 const aProvider = (more: Partial<ConstructorParameters<typeof Provider>[0]> = {}): Provider =>
-  new Provider({
-    ...{ oidcIssuer: openId.issuer, oidcClientId: 'config-guardian', oidcClientSecret: 'a secret' },
-    ...{ oidcGroupsClaim: 'groups', oidcRequire: null, oidcAdminGroup: null, publicUrl: 'https://config.example.com' },
-    ...more,
-  });
+  new Provider(
+    {
+      ...{ oidcIssuer: openId.issuer, oidcClientId: 'config-guardian', oidcClientSecret: 'a secret' },
+      ...{ oidcGroupsClaim: 'groups', oidcRequire: null, oidcScopes: null, publicUrl: 'https://config.example.com' },
+      ...more,
+    },
+    { warn: () => undefined },
+  );
 
 function claims(more: object = {}): object {
   const now = Math.floor(Date.now() / 1000);
@@ -54,14 +57,14 @@ describe('somebody who comes back from the provider', () => {
   ])('is refused with a token %s', async (_what, wrong) => {
     answerWith(openId.idToken(claims(wrong)));
     await expect(aProvider().finish(back, attempt)).rejects.toMatchObject({
-      ...{ code: 'sign-in-refused', detail: { detail: expect.stringContaining('does not fit this attempt') } },
+      ...{ code: 'sign-in-refused', detail: { detail: expect.stringContaining('is not valid for this sign-in') } },
     });
   });
 
   it('reads of clocks that differ by more than five minutes', async () => {
     answerWith(openId.idToken(claims({ iat: now - 61 * minute, exp: now - 60 * minute })));
     await expect(aProvider().finish(back, attempt)).rejects.toMatchObject({
-      detail: { detail: expect.stringContaining('the clocks of it and of this node differ') },
+      detail: { detail: expect.stringContaining("its clock differs from this node's") },
     });
   });
 
@@ -109,28 +112,59 @@ describe('somebody who comes back from the provider', () => {
 
 describe('a renewal', () => {
   const renew = (more?: Parameters<typeof aProvider>[0]) => aProvider(more).renew('refresh');
+  beforeEach(() => (openId.userinfo = { sub: 'ada', email: 'ada@example.com' }));
+  afterEach(() => (openId.metadata = {}));
 
-  it('names the groups of now, also without a token that says whose they are', async () => {
+  it('reads the groups from userinfo if there is no ID token', async () => {
     openId.userinfo = { sub: 'ada', email: 'ada@example.com', groups: ['payments'] };
     answerWith(undefined);
-    await expect(renew()).resolves.toEqual({ groups: ['payments'], refreshToken: null });
+    await expect(renew()).resolves.toEqual({ outcome: 'confirmed', groups: ['payments'], refreshToken: 'refresh' });
   });
 
-  it('knows no groups where the provider names none', async () => {
-    openId.userinfo = { sub: 'ada', email: 'ada@example.com' };
+  it('takes a missing groups claim for no groups only if there is an ID token', async () => {
     answerWith(undefined, { refresh_token: 'next' });
-    await expect(renew()).resolves.toEqual({ groups: null, refreshToken: 'next' });
+    await expect(renew()).resolves.toEqual({ outcome: 'confirmed', groups: null, refreshToken: 'next' });
+    answerWith(openId.idToken(claims({ groups: undefined })));
+    await expect(renew()).resolves.toMatchObject({ outcome: 'confirmed', groups: [] });
   });
 
-  it('finds nobody where the provider refuses, or a required claim has another value now', async () => {
+  it('is rejected by invalid_grant, and by a required claim that has changed or is gone', async () => {
     openId.tokens = () => ({ status: 400, body: { error: 'invalid_grant' } });
-    await expect(renew()).resolves.toBeUndefined();
-    answerWith(openId.idToken(claims({ nonce: undefined, hd: 'elsewhere.example' })));
-    await expect(renew({ oidcRequire: [['hd', 'example.com']] })).resolves.toBeUndefined();
+    await expect(renew()).resolves.toMatchObject({ outcome: 'rejected' });
+    for (const hd of ['elsewhere.example', undefined]) {
+      answerWith(openId.idToken(claims({ hd })));
+      await expect(renew({ oidcRequire: [['hd', 'example.com']] })).resolves.toMatchObject({ outcome: 'rejected' });
+    }
   });
 
-  it.each([400, 503])('says nothing about anybody when the provider fails with %i', async (status) => {
-    openId.tokens = () => ({ status, body: { error: 'temporarily_unavailable' } });
-    await expect(renew()).rejects.toThrow();
+  it('does not require claims about how the user authenticated', async () => {
+    answerWith(openId.idToken(claims({ acr: '0' })));
+    await expect(renew({ oidcRequire: [['acr', 'mfa']] })).resolves.toMatchObject({ outcome: 'confirmed' });
+  });
+
+  it.each([
+    [400, 'temporarily_unavailable', true],
+    [503, undefined, true],
+    [500, 'unknown_error', true],
+    [500, 'invalid_request', false],
+    [400, 'invalid_request', false],
+    [400, 'interaction_required', false],
+  ])('fails on status %i with %s; an outage: %s', async (status, error, isOutage) => {
+    openId.tokens = () => ({ status, body: { error } });
+    await expect(renew()).resolves.toMatchObject({ outcome: 'failed', failure: { error, isOutage } });
+  });
+
+  it('returns the rotated refresh token even if the signing keys cannot be loaded', async () => {
+    openId.metadata = { jwks_uri: `${openId.issuer}/missing` };
+    answerWith(openId.idToken(claims()), { refresh_token: 'next' });
+    await expect(renew()).resolves.toMatchObject({ outcome: 'failed', refreshToken: 'next' });
+  });
+
+  it('reports an outage if the provider is unreachable', async () => {
+    const stopped = await SigningProvider.start();
+    await stopped.close();
+    openId.metadata = { token_endpoint: `${stopped.issuer}/token` };
+    for (const settings of [{}, { oidcIssuer: stopped.issuer }])
+      await expect(renew(settings)).resolves.toMatchObject({ outcome: 'failed', failure: { isOutage: true } });
   });
 });

@@ -1,10 +1,13 @@
 import { Inject, Injectable } from '@nestjs/common';
+import { PinoLogger } from 'nestjs-pino';
 import type * as OpenId from 'openid-client';
 import { reject } from '../common/problems/rejected';
 import { ENVIRONMENT } from '../common/settings/env';
 import type { Environment } from '../common/settings/env';
 import type { Claims } from './claims';
 import { emailIn, groupsIn, lackingClaim, nameIn } from './claims';
+import type { ProviderFailure } from './provider-errors';
+import { describeFailure, signInProblem, unavailableProblem } from './provider-errors';
 
 /** What a browser keeps between leaving for the provider and coming back. */
 export interface Attempt {
@@ -21,89 +24,150 @@ export interface ProvidedPerson {
   readonly subject: string;
   readonly email: string;
   readonly name: string | null;
+  /** Null if they are unknown. */
   readonly groups: readonly string[] | null;
   readonly refreshToken: string | null;
 }
 
-export type Renewal = Pick<ProvidedPerson, 'groups' | 'refreshToken'>;
+/** The result of checking an account. `refreshToken` is the one to use next time: the provider may have rotated it. */
+export type Renewal =
+  | {
+      readonly outcome: 'confirmed';
+      readonly refreshToken: string;
+      /** Null if they are unknown. */
+      readonly groups: readonly string[] | null;
+      /** Set if the account exists, but its claims could not be read. */
+      readonly failure?: ProviderFailure;
+    }
+  | { readonly outcome: 'failed'; readonly refreshToken: string; readonly failure: ProviderFailure }
+  | { readonly outcome: 'rejected'; readonly failure: ProviderFailure };
 
 /** Where the provider sends people back to, below PUBLIC_URL. */
 export const callbackPath = '/console/session/callback';
 
 type Settings = Pick<
   Environment,
-  | 'oidcIssuer'
-  | 'oidcClientId'
-  | 'oidcClientSecret'
-  | 'oidcGroupsClaim'
-  | 'oidcRequire'
-  | 'oidcAdminGroup'
-  | 'publicUrl'
+  'oidcIssuer' | 'oidcClientId' | 'oidcClientSecret' | 'oidcScopes' | 'oidcGroupsClaim' | 'oidcRequire' | 'publicUrl'
 >;
+
+interface Connection {
+  readonly client: typeof OpenId;
+  readonly configuration: OpenId.Configuration;
+}
 
 const timeoutSeconds = 10;
 const toleratedSeconds = 300;
-const isGoogle = (issuer: string): boolean => new URL(issuer).hostname === 'accounts.google.com';
+/** These claims describe how the user authenticated, which a refresh does not repeat. */
+const signInClaims: ReadonlySet<string> = new Set(['acr', 'amr', 'auth_time']);
 
-/** The company's OpenID provider. It is looked up when the first person needs it, so that it delays no start. */
+/** The OIDC identity provider. Discovery runs on first use, so an outage does not delay the node's start. */
 @Injectable()
 export class Provider {
   #configuration: Promise<OpenId.Configuration> | undefined;
+  /** For each refresh in progress, the presented token and its successor. */
+  readonly #successors = new Map<string, string>();
 
-  constructor(@Inject(ENVIRONMENT) private readonly settings: Settings) {}
+  constructor(
+    @Inject(ENVIRONMENT) private readonly settings: Settings,
+    @Inject(PinoLogger) private readonly logger: Pick<PinoLogger, 'warn'>,
+  ) {}
 
   get isOn(): boolean {
     return this.settings.oidcIssuer !== null;
   }
 
-  /** Where to send the browser, and what it has to keep. */
-  async begin(to: string): Promise<{ readonly url: URL; readonly attempt: Attempt }> {
+  /**
+   * Returns the authorization URL, and the state that the browser has to keep. `consentOf` is the email address of a
+   * user to prompt for consent, without which a provider may withhold the refresh token (OIDC Core, section 11).
+   */
+  async begin(to: string, consentOf?: string): Promise<{ readonly url: URL; readonly attempt: Attempt }> {
     const { client, configuration } = await this.#connect();
     const [state, nonce, verifier] = [client.randomState(), client.randomNonce(), client.randomPKCECodeVerifier()];
+    const scopes = this.#scopes(configuration);
     const url = client.buildAuthorizationUrl(configuration, {
-      ...{ redirect_uri: `${this.settings.publicUrl}${callbackPath}`, state, nonce },
+      redirect_uri: `${this.settings.publicUrl}${callbackPath}`,
+      state,
+      nonce,
       code_challenge: await client.calculatePKCECodeChallenge(verifier),
       code_challenge_method: 'S256',
-      ...this.#scopes(configuration),
+      scope: scopes.join(' '),
+      // Google's replacement for the scope. Other providers must ignore an unknown parameter.
+      ...(!scopes.includes('offline_access') && { access_type: 'offline' }),
+      ...(consentOf !== undefined && { prompt: 'consent', login_hint: consentOf }),
     });
     return { url, attempt: { state, nonce, verifier, to } };
   }
 
   /** `query`: with which the provider has sent the browser back. Rejects `sign-in-refused` and `provider-away`. */
   async finish(query: string, { state, nonce, verifier }: Attempt): Promise<ProvidedPerson> {
-    const { client, configuration } = await this.#connect();
+    const connection = await this.#connect();
     const url = new URL(`${this.settings.publicUrl}${callbackPath}${query}`);
     const checks = { pkceCodeVerifier: verifier, expectedState: state, expectedNonce: nonce, idTokenExpected: true };
-    const tokens = await client.authorizationCodeGrant(configuration, url, checks).catch(explain);
-    const stated = tokens.claims();
-    if (!stated) return reject('sign-in-refused', 'The provider has not said who it is.');
-    const claims = await this.#complete(client, configuration, tokens.access_token, stated).catch(explain);
+    const tokens = await connection.client
+      .authorizationCodeGrant(connection.configuration, url, checks)
+      .catch(this.#rejectSignIn);
+    const idToken = tokens.claims() ?? reject('sign-in-refused', 'The identity provider returned no ID token.');
+    const claims = await this.#withUserInfo(connection, tokens.access_token, idToken).catch(this.#rejectSignIn);
     const [name, wanted] = lackingClaim(claims, this.settings.oidcRequire ?? []) ?? [];
     if (name !== undefined) reject('sign-in-refused', `Accounts need the claim ${name} with the value ${wanted} here.`);
-    const { sub: subject, iss: issuer } = stated;
-    return { issuer, subject, email: emailIn(claims), name: nameIn(claims), ...this.#renewalOf(tokens, claims) };
+    return {
+      issuer: idToken.iss,
+      subject: idToken.sub,
+      email: emailIn(claims),
+      name: nameIn(claims),
+      groups: groupsIn(claims, this.settings.oidcGroupsClaim),
+      refreshToken: tokens.refresh_token ?? null,
+    };
   }
 
-  /** Asks whether the person is still there. Undefined if not; any other failure says nothing about that, and is thrown. */
-  async renew(refreshToken: string): Promise<Renewal | undefined> {
-    const { client, configuration } = await this.#connect();
+  readonly #rejectSignIn = async (error: unknown): Promise<never> => {
+    const failure = await describeFailure(error);
+    this.logger.warn(failure, 'SSO sign-in failed');
+    throw signInProblem(failure);
+  };
+
+  /** Checks with a refresh token that the account still exists, and reads its current groups. Never throws. */
+  async renew(presented: string): Promise<Renewal> {
+    this.#successors.set(presented, presented);
+    const refreshToken = (): string => this.#successors.get(presented) ?? presented;
+    let isRefreshed = false;
     try {
-      const tokens = await client.refreshTokenGrant(configuration, refreshToken);
-      const claims = await this.#complete(client, configuration, tokens.access_token, tokens.claims());
-      // A claim that is missing now says nothing: some providers name it only when somebody signs in.
-      const required = (this.settings.oidcRequire ?? []).filter(([name]) => claims[name] !== undefined);
-      return lackingClaim(claims, required) ? undefined : this.#renewalOf(tokens, claims);
+      const connection = await this.#connect();
+      const tokens = await connection.client.refreshTokenGrant(connection.configuration, presented);
+      isRefreshed = true;
+      const claims = await this.#withUserInfo(connection, tokens.access_token, tokens.claims());
+      return this.#evaluate(claims, tokens.id_token !== undefined, refreshToken());
     } catch (error) {
-      if (error instanceof client.ResponseBodyError && error.error === 'invalid_grant') return undefined;
-      throw error;
+      const failure = await describeFailure(error);
+      if (isRefreshed && failure.isOutage)
+        return { outcome: 'confirmed', refreshToken: refreshToken(), groups: null, failure };
+      if (failure.error === 'invalid_grant') return { outcome: 'rejected', failure };
+      return { outcome: 'failed', refreshToken: refreshToken(), failure };
+    } finally {
+      this.#successors.delete(presented);
     }
   }
 
-  async #connect(): Promise<{ readonly client: typeof OpenId; readonly configuration: OpenId.Configuration }> {
+  /** Providers omit a claim that has no value. But without an ID token, a missing claim may just be one of that token. */
+  #evaluate(claims: Claims, hasIdToken: boolean, refreshToken: string): Renewal {
+    const { oidcGroupsClaim, oidcRequire } = this.settings;
+    const isKnown = (name: string): boolean =>
+      claims[name] !== undefined || (hasIdToken && groupsIn(claims, name) !== null);
+    const required = (oidcRequire ?? []).filter(([name]) => !signInClaims.has(name) && isKnown(name));
+    const lacking = lackingClaim(claims, required);
+    if (lacking) {
+      const message = `the account no longer has ${lacking.join('=')}, which OIDC_REQUIRE demands`;
+      return { outcome: 'rejected', failure: { message, isOutage: false } };
+    }
+    const groups = isKnown(oidcGroupsClaim) ? groupsIn(claims, oidcGroupsClaim) : null;
+    return { outcome: 'confirmed', refreshToken, groups };
+  }
+
+  async #connect(): Promise<Connection> {
     const client = await import('openid-client');
-    this.#configuration ??= this.#discover(client).catch((error: unknown) => {
+    this.#configuration ??= this.#discover(client).catch(async (error: unknown) => {
       this.#configuration = undefined;
-      return refuseAway(error);
+      throw unavailableProblem((await describeFailure(error)).message);
     });
     return { client, configuration: await this.#configuration };
   }
@@ -114,81 +178,45 @@ export class Provider {
     const isPlain = issuer.protocol === 'http:';
     // Signatures are checked although the tokens come over TLS, which a proxy may end.
     const execute = [client.enableNonRepudiationChecks, ...(isPlain ? [client.allowInsecureRequests] : [])];
-    const metadata = { client_secret: oidcClientSecret ?? '', [client.clockTolerance]: toleratedSeconds };
-    return client.discovery(issuer, oidcClientId ?? '', metadata, undefined, { execute, timeout: timeoutSeconds });
+    const metadata = { [client.clockTolerance]: toleratedSeconds };
+    // The body is preferred, because providers disagree on how to decode a secret in a Basic header.
+    const authenticate: OpenId.ClientAuth = (server, ...request) => {
+      const acceptsBody = server.token_endpoint_auth_methods_supported?.includes('client_secret_post');
+      (acceptsBody ? client.ClientSecretPost : client.ClientSecretBasic)(oidcClientSecret ?? '')(server, ...request);
+    };
+    const options = { execute, timeout: timeoutSeconds, [client.customFetch]: this.#fetch };
+    return client.discovery(issuer, oidcClientId ?? '', metadata, authenticate, options);
   }
 
-  /** Google gives a refresh token for parameters of its own, all others for a scope. */
-  #scopes(configuration: OpenId.Configuration): Readonly<Record<string, string>> {
-    const { scopes_supported: known = [], issuer } = configuration.serverMetadata();
-    const scopes = ['openid', 'email', 'profile', ...(known.includes('groups') ? ['groups'] : [])];
-    if (isGoogle(issuer)) return { scope: scopes.join(' '), access_type: 'offline', prompt: 'consent' };
-    return { scope: [...scopes, 'offline_access'].join(' ') };
+  /** Saves a rotated refresh token before the library validates the response, which fails if the JWKS is unavailable. */
+  readonly #fetch: OpenId.CustomFetch = async (url, options) => {
+    const response = await fetch(url, options as RequestInit);
+    const presented = options.body instanceof URLSearchParams ? options.body.get('refresh_token') : null;
+    if (presented === null || !response.ok) return response;
+    const { refresh_token: successor } = (await response.clone().json()) as { readonly refresh_token?: unknown };
+    if (typeof successor === 'string' && successor !== '') this.#successors.set(presented, successor);
+    return response;
+  };
+
+  /** A provider may reject a scope that it does not list. */
+  #scopes(configuration: OpenId.Configuration): readonly string[] {
+    const { scopes_supported: supported = ['offline_access'] } = configuration.serverMetadata();
+    const optional = ['groups', 'offline_access'].filter((scope) => supported.includes(scope));
+    return [...new Set(['openid', ...(this.settings.oidcScopes ?? ['email', 'profile', ...optional])])];
   }
 
-  /** Some providers put groups and addresses into the token, others only into what they answer when asked. */
-  async #complete(
-    client: typeof OpenId,
-    configuration: OpenId.Configuration,
+  /** Some providers put groups and email into the ID token, others only into the userinfo response. */
+  async #withUserInfo(
+    { client, configuration }: Connection,
     accessToken: string,
-    stated: OpenId.IDToken | undefined,
+    idToken: OpenId.IDToken | undefined,
   ): Promise<Claims> {
     const { oidcGroupsClaim, oidcRequire } = this.settings;
-    const wanted = ['email', oidcGroupsClaim, ...(oidcRequire ?? []).map(([name]) => name)];
-    const isWhole = stated && wanted.every((name) => stated[name] !== undefined);
-    if (isWhole || configuration.serverMetadata().userinfo_endpoint === undefined) return stated ?? {};
-    // A renewal need not say again whose it is: the token that it was asked with does.
-    const subject = stated?.sub ?? client.skipSubjectCheck;
-    return { ...(await client.fetchUserInfo(configuration, accessToken, subject)), ...stated };
+    const needed = ['email', oidcGroupsClaim, ...(oidcRequire ?? []).map(([name]) => name)];
+    const isComplete = idToken && needed.every((name) => idToken[name] !== undefined);
+    if (isComplete || configuration.serverMetadata().userinfo_endpoint === undefined) return idToken ?? {};
+    // A refresh need not return an ID token: the refresh token already identifies the user.
+    const subject = idToken?.sub ?? client.skipSubjectCheck;
+    return { ...(await client.fetchUserInfo(configuration, accessToken, subject)), ...idToken };
   }
-
-  #renewalOf(tokens: { readonly refresh_token?: string }, claims: Claims): Renewal {
-    return { groups: groupsIn(claims, this.settings.oidcGroupsClaim), refreshToken: tokens.refresh_token ?? null };
-  }
-}
-
-const sentences: Readonly<Record<string, string>> = {
-  access_denied: 'The provider has refused the account, or somebody has cancelled.',
-  invalid_grant: 'This way back was used before, or is too old.',
-  invalid_client: 'The provider does not accept OIDC_CLIENT_ID and OIDC_CLIENT_SECRET.',
-};
-
-interface Failure {
-  readonly message?: string;
-  readonly code?: string;
-  /** Of the provider: a code of OAuth. */
-  readonly error?: string;
-  readonly cause?: FailureCause;
-}
-
-interface FailureCause {
-  readonly message?: string;
-  readonly error?: string;
-  /** Of an answer that was none. */
-  readonly status?: number;
-  readonly url?: string;
-  /** What the provider says of itself, where it has to be something else. */
-  readonly attribute?: string;
-  readonly body?: Readonly<Record<string, unknown>>;
-}
-
-function explain(error: unknown): never {
-  const { error: told, cause, code, message } = error as Failure;
-  const isAway = error instanceof TypeError || code === 'OAUTH_TIMEOUT' || (cause?.status ?? 0) >= 500;
-  if (isAway) refuseAway(error);
-  const sentence = sentences[told ?? cause?.error ?? ''];
-  const reason = code === 'OAUTH_JWT_TIMESTAMP_CHECK_FAILED' ? 'the clocks of it and of this node differ' : message;
-  return reject('sign-in-refused', sentence ?? `The provider's answer does not fit this attempt: ${reason}.`);
-}
-
-function refuseAway(error: unknown): never {
-  const { message, cause = {} } = error as Failure;
-  const reason = [message, cause.message ?? answerIn(cause)].filter(Boolean).join(': ');
-  return reject('provider-away', { detail: `It could not be asked: ${reason}.`, retryAfterSeconds: 10 });
-}
-
-/** So that a wrong OIDC_ISSUER looks like one. */
-function answerIn({ status, url, attribute, body }: FailureCause): string | undefined {
-  if (status !== undefined) return `${status} from ${url}`;
-  return attribute && `${attribute} is ${JSON.stringify(body?.[attribute])}`;
 }

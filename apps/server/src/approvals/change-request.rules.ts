@@ -10,6 +10,7 @@ import type { RoleName } from '../roles/role.entity';
 import { includesRole } from '../roles/role.rules';
 import { roleOf } from '../roles/roles.permissions';
 import { isAdministratorId } from '../users/administrator.rules';
+import { isSuspended } from '../users/suspension.rules';
 import { users } from '../users/users.table';
 import {
   changeRequests,
@@ -90,6 +91,7 @@ const isSystemAdmin = (state: StateView, caller: Caller): boolean =>
 /** Whether the user could make the whole change alone, if its projects were not protected. */
 export function mayMake(state: StateView, caller: Caller, places: readonly RequestPlace[]): boolean {
   if (caller.actorId === null || !state.of(users).get(caller.actorId)) return false;
+  if (isSuspended(state, caller.actorId)) return false;
   const isAdmin = isSystemAdmin(state, caller);
   return places.every(({ projectId, role }) => {
     if (!state.of(projects).get(projectId)) return false;

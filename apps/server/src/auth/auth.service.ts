@@ -11,6 +11,7 @@ import { RequestLimits } from '../limits/request-limits';
 import type { RefreshFamilyEntity } from '../users/refresh-family.entity';
 import { refreshFamilies } from '../users/refresh-families.table';
 import { SecurityNotices } from '../users/security-notices';
+import { suspendedDetail } from '../users/suspension.rules';
 import { normalizeEmail, publicUser } from '../users/user.rules';
 import { requireActor } from '../users/users.permissions';
 import type { UserEntity } from '../users/user.entity';
@@ -59,6 +60,7 @@ export class AuthService {
     // Checked before the password, so that a certificate of another user does not even allow a guess.
     requireOwnCertificate(context, normalizeEmail(email));
     const user = await this.credentials.check(email, password, context);
+    if (user.suspendedAt) reject('forbidden', suspendedDetail);
     this.#requirePasswordLogin(user, context);
     await this.#count(user.id);
     const token = mintRefreshToken();

@@ -19,6 +19,7 @@ import type { StateView } from '../consensus/state/state';
 import type { WritableState } from '../consensus/state/transaction';
 import { protectionOf } from '../projects/protection.rules';
 import { tokens } from '../tokens/tokens.table';
+import { isSuspended } from '../users/suspension.rules';
 import type { ChangesetItem } from './changeset.rules';
 import { projectsOf } from './changeset.rules';
 import type { AppliedItem, ApplyChangeset } from './changeset-payload';
@@ -98,6 +99,8 @@ function requirePublishable(
 export function withoutAuthor(state: StateView, request: ChangeRequestEntity): string | undefined {
   const { tokenId, createdBy } = request;
   if (tokenId !== null && !state.of(tokens).get(tokenId)) return 'The token that left it was revoked.';
+  if (createdBy !== null && isSuspended(state, createdBy))
+    return 'Its author is suspended until they sign in with SSO again.';
   if (!mayMake(state, { actorId: createdBy }, placesOf(state, request)))
     return 'Its author may not change this any more.';
   return undefined;

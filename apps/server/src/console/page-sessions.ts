@@ -1,6 +1,8 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Response } from 'express';
 import { randomUUID } from 'node:crypto';
+import type { ShortSessions } from '../accounts/accounts.service';
+import { AccountsService } from '../accounts/accounts.service';
 import type { LoginDto, TokenPairDto } from '../auth/auth.dto';
 import { AuthService, sessionTtlMs } from '../auth/auth.service';
 import type { ContextRequest } from '../common/http/request-context';
@@ -17,7 +19,7 @@ import { requireOwnPage } from './own-page';
 import { SessionCookie } from './session-cookie';
 
 /** What the page is told of its login; never the refresh token. */
-export interface PageSession {
+export interface PageSession extends ShortSessions {
   readonly user: UserDto | null;
   /** What the button for the company account says, and who may use a password. Without a provider there is neither. */
   readonly provider?: { readonly name: string; readonly passwords: PasswordLogin };
@@ -33,6 +35,7 @@ export interface PageSession {
 export class PageSessions {
   constructor(
     private readonly auth: AuthService,
+    private readonly accounts: AccountsService,
     private readonly consensus: ConsensusService,
     @Inject(ENVIRONMENT) private readonly environment: Pick<
       Environment,
@@ -110,7 +113,8 @@ export class PageSessions {
   #present({ accessToken, expiresIn }: TokenPairDto, { context }: ContextRequest): PageSession {
     const { state } = this.consensus;
     const user = publicUser(requireActor(state, context));
-    return { user, accessToken, expiresIn, hasAccount: hasAccount(state, user.id), ...this.#provider };
+    const sso = this.environment.oidcIssuer !== null && this.accounts.describeShortSessions(user);
+    return { user, accessToken, expiresIn, hasAccount: hasAccount(state, user.id), ...this.#provider, ...sso };
   }
 
   /** A restore may give the node another cluster. */

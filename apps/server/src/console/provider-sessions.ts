@@ -19,6 +19,10 @@ const attemptSeconds = 15 * 60;
 const attemptPurpose = 'attempt to sign in';
 const linkPurpose = 'account to link';
 const linkCookie = 'config-guardian-link';
+/** Set when a consent prompt yielded no refresh token, so that renewals in this browser are not interrupted by another. */
+const consentCookie = 'config-guardian-consent';
+const consentSeconds = 24 * 60 * 60;
+const consentPurpose = 'consent without a refresh token';
 /** Two tabs that sign in at the same time do not meet. */
 const attemptCookie = (state: string): string =>
   `config-guardian-attempt-${state.slice(-8).replace(/[^A-Za-z0-9]/g, '_')}`;
@@ -26,6 +30,8 @@ const attemptCookie = (state: string): string =>
 interface KeptAttempt extends Attempt {
   /** The refresh token of the login that this browser had before. It does not send it when it comes back from elsewhere. */
   readonly former: string | null;
+  /** Set for the second attempt, which prompts for consent to get a refresh token. */
+  readonly asksConsent?: boolean;
 }
 
 interface Kept<Value> {
@@ -56,13 +62,20 @@ export class ProviderSessions {
     // Another site must not make anybody sign in: people press the button.
     if (request.headers['sec-fetch-site'] === 'cross-site')
       return response.redirect(303, this.#at(`${consolePath}?to=${encodeURIComponent(path)}`));
-    await this.#orTell(request, path, async () => {
-      const { url, attempt } = await this.provider.begin(path);
-      const former = this.pages.refreshTokenOf(this.#ownPage(request)) ?? null;
-      const kept: KeptAttempt = { ...attempt, former };
-      this.#keep(response, attemptCookie(attempt.state), kept, attemptPurpose);
-      return url.href;
-    });
+    const former = this.pages.refreshTokenOf(this.#ownPage(request)) ?? null;
+    await this.#orTell(request, path, () => this.#begin(response, { to: path, former }));
+  }
+
+  /** Stores a new attempt in the browser, and returns the authorization URL. */
+  async #begin(
+    response: Response,
+    { to, former }: Pick<KeptAttempt, 'to' | 'former'>,
+    consentOf?: string,
+  ): Promise<string> {
+    const { url, attempt } = await this.provider.begin(to, consentOf);
+    const kept: KeptAttempt = { ...attempt, former, asksConsent: consentOf !== undefined };
+    this.#keep(response, attemptCookie(attempt.state), kept, attemptPurpose);
+    return url.href;
   }
 
   async comeBack(request: ContextRequest, response: Response): Promise<void> {
@@ -75,6 +88,12 @@ export class ProviderSessions {
         return reject('sign-in-refused', 'This browser has not begun this attempt, or it is too old.');
       this.#clear(response, attemptCookie(state));
       const person = await this.provider.finish(query, attempt);
+      if (person.refreshToken === null) {
+        const { subject, email } = person;
+        if (attempt.asksConsent) this.#keep(response, consentCookie, { subject }, consentPurpose, consentSeconds);
+        else if (this.#read<{ subject: string }>(request, consentCookie, consentPurpose)?.subject !== subject)
+          return this.#begin(response, attempt, email);
+      }
       try {
         const tokens = await this.accounts.signIn(person, request.context);
         await this.pages.replace(attempt.former, tokens, this.#ownPage(request), response);
@@ -144,9 +163,9 @@ export class ProviderSessions {
     return Object.create(request, { headers: { value: headers } }) as ContextRequest;
   }
 
-  #keep(response: Response, name: string, value: object, purpose: string): void {
-    const kept = { value, endsAt: Date.now() + attemptSeconds * 1000 };
-    this.#set(response, name, this.accounts.sealing.seal(JSON.stringify(kept), purpose), attemptSeconds);
+  #keep(response: Response, name: string, value: object, purpose: string, seconds = attemptSeconds): void {
+    const kept = { value, endsAt: Date.now() + seconds * 1000 };
+    this.#set(response, name, this.accounts.sealing.seal(JSON.stringify(kept), purpose), seconds);
   }
 
   #clear(response: Response, name: string): void {

@@ -2,6 +2,7 @@ import { reject } from '../common/problems/rejected';
 import type { TokenDirectory } from '../consensus/command.registry';
 import type { StateView } from '../consensus/state/state';
 import { environmentsOf } from '../projects/environment.rules';
+import { requireNotSuspended } from '../users/suspension.rules';
 import type { TokenEntity } from './token.entity';
 import { tokens } from './tokens.table';
 
@@ -55,6 +56,7 @@ export const tokenDirectory: TokenDirectory = {
         'token-expired',
         `The token ${JSON.stringify(name)} expired at ${expiresAt}: its user can make another one.`,
       );
+    requireNotSuspended(state, userId);
     const limits = {
       ...{ tokenId, role },
       get projectIds() {

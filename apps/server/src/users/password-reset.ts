@@ -14,6 +14,7 @@ import { Readiness } from '../common/readiness';
 import { ConsensusNode } from '../consensus/consensus-node';
 import { ConsensusService } from '../consensus/consensus.service';
 import { resetPassword } from './commands/reset-password.command';
+import { unlinkUser } from './commands/unlink-user.command';
 import { PasswordRules } from './password-rules';
 import { PasswordWork } from './password-work';
 import { SecurityNotices } from './security-notices';
@@ -94,7 +95,8 @@ export class PasswordReset implements OnApplicationBootstrap, OnModuleDestroy {
     const passwordHash = await this.work.hash(chosen, deadline);
     const context = this.#context(userId, deadline);
     const { nodeId } = this.environment;
-    await this.consensus.execute(resetPassword, { userId, passwordHash, nodeId }, context);
+    const { result } = await this.consensus.execute(resetPassword, { userId, passwordHash, nodeId }, context);
+    if (result.suspendedAt) await this.consensus.executeAsSystem(unlinkUser, { userId });
     const { actorId, requestId } = context;
     this.notices.send({ kind: 'password-changed', userId, email: user.email, actorId, requestId });
     return { email: user.email, isAdmin, generated: password === null ? chosen : null };

@@ -7,7 +7,7 @@ import { Circuits } from '../common/resilience/circuits';
 import { inSpan, tracing } from '../common/tracing';
 
 export interface SecurityNotice {
-  readonly kind: 'password-changed' | 'email-changed' | 'refresh-token-reused' | 'password-used';
+  readonly kind: 'password-changed' | 'email-changed' | 'refresh-token-reused' | 'password-used' | 'account-suspended';
   readonly userId: string;
   /** The address for the message: the one before the change. */
   readonly email: string;

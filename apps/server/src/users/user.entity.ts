@@ -32,4 +32,12 @@ export class UserEntity extends StampedEntity {
     comment: 'When the user was brought back after a deletion. Access tokens then end with their login.',
   })
   readonly returnedAt?: string | null;
+
+  @Column({
+    ...timestamp,
+    name: 'suspended_at',
+    nullable: true,
+    comment: 'Set while the identity provider does not confirm the user.',
+  })
+  readonly suspendedAt?: string;
 }

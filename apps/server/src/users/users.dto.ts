@@ -92,4 +92,11 @@ export class UserDto extends RestorableDto {
 
   @ApiProperty({ example: false })
   readonly isAdmin: boolean;
+
+  @ApiPropertyOptional({
+    format: 'date-time',
+    example: '2026-01-31T12:00:00.000Z',
+    description: 'Present while the identity provider does not confirm the user, who has no access until then.',
+  })
+  readonly suspendedAt?: string;
 }

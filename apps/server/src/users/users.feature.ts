@@ -6,6 +6,7 @@ import { deleteUserAtOnce } from './commands/delete-user-at-once.command';
 import { removeUser } from './commands/remove-user.command';
 import { resetPassword } from './commands/reset-password.command';
 import { restoreUser } from './commands/restore-user.command';
+import { unlinkUser } from './commands/unlink-user.command';
 import { updateUser } from './commands/update-user.command';
 import { refreshFamilies, refreshFamilyOfUser } from './refresh-families.table';
 import { userPermissions } from './users.permissions';
@@ -17,7 +18,7 @@ import { users } from './users.table';
 export const usersFeature: Feature = {
   tables: [users, refreshFamilies, accounts, userGroups],
   commands: [
-    ...[createUser, createFirstAdmin, updateUser, resetPassword],
+    ...[createUser, createFirstAdmin, updateUser, resetPassword, unlinkUser],
     ...[deleteUserAtOnce, deleteUser, restoreUser, removeUser],
   ],
   references: [refreshFamilyOfUser, accountOfUser, groupOfUser],

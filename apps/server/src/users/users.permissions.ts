@@ -4,6 +4,7 @@ import { reject } from '../common/problems/rejected';
 import type { Permission, PermissionRule } from '../consensus/command';
 import type { StateView } from '../consensus/state/state';
 import { isAdministrator } from './administrator.rules';
+import { requireNotSuspended } from './suspension.rules';
 import type { UserEntity } from './user.entity';
 import { users } from './users.table';
 
@@ -19,12 +20,13 @@ export const selfOrSystemAdmin: Permission = { rule: 'self-or-system-admin' };
 export const needsSystemAdmin = 'This needs a system administrator.';
 
 /**
- * Returns the acting user from the current state: a deleted user is refused, whatever the token says. With a token that
+ * Returns the acting user from the current state: a deleted or suspended user is refused, whatever the token says. With a token that
  * is limited to a project or a role, a system administrator counts as an ordinary user.
  */
 export function requireActor(state: StateView, caller: Caller): UserEntity {
   const { actorId } = caller;
   const user = (actorId === null ? undefined : state.of(users).get(actorId)) ?? reject('unauthenticated');
+  requireNotSuspended(state, user.id);
   const isAdmin = !isNarrowed(caller) && isAdministrator(state, user);
   return isAdmin === user.isAdmin ? user : { ...user, isAdmin };
 }

@@ -15,12 +15,14 @@ import { aboutDeletion, deletedRows, restorableAfter } from '../consensus/deleti
 import { createUser } from './commands/create-user.command';
 import { deleteUser } from './commands/delete-user.command';
 import { restoreUser } from './commands/restore-user.command';
+import { unlinkUser } from './commands/unlink-user.command';
 import { updateUser } from './commands/update-user.command';
 import { CredentialCheck } from './credential-check';
 import { PasswordRules } from './password-rules';
 import { PasswordWork } from './password-work';
 import type { SecurityNotice } from './security-notices';
 import { SecurityNotices } from './security-notices';
+import { isSuspended } from './suspension.rules';
 import type { UserEntity } from './user.entity';
 import type { PublicUser } from './user.rules';
 import { normalizeEmail, publicUser, requireAnotherAdmin, requireFreeEmail, requireUser } from './user.rules';
@@ -111,7 +113,9 @@ export class UsersService {
       if (password !== undefined) this.#sendNotice('password-changed', before, context);
       if (before.email !== result.email) this.#sendNotice('email-changed', before, context);
     }
-    return result;
+    if (password === undefined || !result.suspendedAt) return result;
+    if (isSuspended(this.consensus.state, userId)) await this.consensus.executeAsSystem(unlinkUser, { userId });
+    return this.get(userId);
   }
 
   #sendNotice(kind: SecurityNotice['kind'], { id: userId, email }: UserEntity, context: RequestContext): void {

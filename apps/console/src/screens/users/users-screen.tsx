@@ -92,7 +92,8 @@ function AllUsers() {
                   <tr key={user.id}>
                     <td>
                       <Written>{user.email}</Written>{' '}
-                      {user.isAdmin && <span className="tag">system administrator</span>}
+                      {user.isAdmin && <span className="tag">system administrator</span>}{' '}
+                      {user.suspendedAt && <span className="tag">suspended</span>}
                       {user.name && (
                         <div className="aside">
                           <Written>{user.name}</Written>

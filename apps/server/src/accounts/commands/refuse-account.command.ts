@@ -11,7 +11,7 @@ export interface RefuseAccount {
   readonly withTokens: boolean;
 }
 
-/** The provider no longer knows the user: all logins end, and after a week the tokens for programs. */
+/** Superseded by `account.suspend`, and proposed only until the cluster has reached version 4. */
 export const refuseAccount = defineCommand<RefuseAccount, null>({
   type: 'account.refuse',
   version: 1,

@@ -18,7 +18,7 @@ export interface SignIn extends ProvidedGroups, Omit<OpenedLogin, 'userId'> {
   readonly subject: string;
   readonly email: string;
   readonly name: string | null;
-  /** The provider's refresh token, encrypted; null if it gives none. */
+  /** The provider's refresh token, encrypted. If there is none: empty, or null in entries of earlier releases. */
   readonly token: string | null;
   /** For somebody who was never here: the new user, whose password nobody knows. Null if the node knew the account. */
   readonly newUserId: string;

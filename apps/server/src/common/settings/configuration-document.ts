@@ -34,8 +34,8 @@ const sections: Readonly<Record<string, readonly Name[]>> = {
     'authRules',
     'securityNoticesUrl',
   ],
-  "The company's account": [
-    ...(['oidcIssuer', 'oidcClientId', 'oidcClientSecret', 'oidcName', 'oidcGroupsClaim'] as const),
+  'Single sign-on (OIDC)': [
+    ...(['oidcIssuer', 'oidcClientId', 'oidcClientSecret', 'oidcName', 'oidcScopes', 'oidcGroupsClaim'] as const),
     ...(['oidcRequire', 'oidcAdminGroup', 'passwordLogin', 'secretsKeys'] as const),
   ],
   Limits: [

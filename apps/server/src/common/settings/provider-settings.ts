@@ -25,6 +25,12 @@ function parseClaims(value: string): RequiredClaims | undefined {
   return claims.every(([name, wanted]) => name !== '' && wanted !== '') ? claims : undefined;
 }
 
+function parseScopes(value: string): readonly string[] | undefined {
+  const scopes = value.split(/[ ,]+/).filter((scope) => scope !== '');
+  // The characters that RFC 6749 allows in a scope.
+  return scopes.length > 0 && scopes.every((scope) => /^[!#-[\]-~]+$/.test(scope)) ? scopes : undefined;
+}
+
 const name = text('1 to 200 characters', /^[^\p{Cc}]{1,200}$/u);
 
 /** The company's account, with which people sign in. */
@@ -39,19 +45,26 @@ export const providerSettings = {
   oidcClientId: optional({
     name: 'OIDC_CLIENT_ID',
     ...name,
-    meaning: 'What the provider calls Config Guardian.',
+    meaning: 'The client ID issued by your identity provider.',
   }),
   oidcClientSecret: optional({
     name: 'OIDC_CLIENT_SECRET',
     ...text('1 to 4096 characters', /^[^]{1,4096}$/),
     secret: true,
-    meaning: 'The secret that belongs to it.',
+    meaning: 'The client secret issued by your identity provider.',
   }),
   oidcName: required({
     name: 'OIDC_NAME',
     fallback: 'your company account',
     ...name,
     meaning: 'What the button says after "Sign in with".',
+  }),
+  oidcScopes: optional({
+    name: 'OIDC_SCOPES',
+    takes: 'scopes separated by spaces or commas, such as openid email profile',
+    parse: parseScopes,
+    meaning:
+      'The scopes to request; openid is always added. By default: email and profile, plus groups and offline_access if the discovery document lists them.',
   }),
   oidcGroupsClaim: required({
     name: 'OIDC_GROUPS_CLAIM',

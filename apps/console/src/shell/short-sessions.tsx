@@ -1,0 +1,32 @@
+import { Alert } from '@mantine/core';
+import { useDidUpdate } from '@mantine/hooks';
+import { useRouterState } from '@tanstack/react-router';
+import { login } from '../api/login';
+import { useSubject } from '../api/subject';
+import { providerLink } from '../screens/sign-in/arrival';
+import { Icon } from '../ui/icons';
+
+/**
+ * Without a refresh token, a session lasts 15 minutes. This renews it through the identity provider when the user moves
+ * to another screen, where a page load interrupts nothing, and warns admins about the configuration.
+ */
+export function ShortSessions() {
+  const state = useSubject(login.state);
+  const provider = useSubject(login.provider);
+  const pathname = useRouterState({
+    select: ({ resolvedLocation, location }) => (resolvedLocation ?? location).pathname,
+  });
+  const { renewAt = Infinity, shortSessions = 0 } = state.is === 'in' ? state : {};
+  // Not on mount: a failed renewal returns to this page, and would loop.
+  useDidUpdate(() => {
+    if (Date.now() >= renewAt) location.replace(providerLink());
+  }, [pathname]);
+  if (shortSessions === 0) return null;
+  return (
+    <Alert color="orange" icon={<Icon name="alert" />} role="status" mb="md">
+      There is no refresh token from {provider?.name} for {shortSessions} {shortSessions === 1 ? 'user' : 'users'}, so
+      their sessions and API tokens work only for 15 minutes after each sign-in. If signing in again does not help,
+      allow the refresh_token grant and the offline_access scope at the identity provider.
+    </Alert>
+  );
+}

@@ -1,0 +1,167 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { PinoLogger } from 'nestjs-pino';
+import { randomUUID } from 'node:crypto';
+import { setTimeout as wait } from 'node:timers/promises';
+import { kidOf } from '../common/sealing';
+import { ENVIRONMENT } from '../common/settings/env';
+import type { Environment } from '../common/settings/env';
+import { ConsensusService } from '../consensus/consensus.service';
+import { tokens } from '../tokens/tokens.table';
+import { hasAccount } from '../users/accounts.table';
+import { SecurityNotices } from '../users/security-notices';
+import { isSuspended } from '../users/suspension.rules';
+import { users } from '../users/users.table';
+import { hasGroups } from './account.rules';
+import { AccountsService } from './accounts.service';
+import { changeGroups } from './commands/change-groups.command';
+import { noteFailedCheck } from './commands/note-failed-check.command';
+import { renewAccount } from './commands/renew-account.command';
+import { resumeAccount } from './commands/resume-account.command';
+import type { SuspendAccount } from './commands/suspend-account.command';
+import { suspendAccount } from './commands/suspend-account.command';
+import type { Renewal } from './provider';
+import { Provider } from './provider';
+import type { ProviderFailure } from './provider-errors';
+import type { ProviderSessionEntity } from './provider-session.entity';
+import { providerSessions } from './provider-sessions.table';
+
+/** A user is suspended this long after the last confirmation, once checks have been failing for `graceMs`. */
+const maxUnconfirmedMs = 15 * 60_000;
+const graceMs = 5 * 60_000;
+/** A suspended user's refresh token is retried for this long, in case the fault was not with the account. */
+const maxRetryMs = 7 * 24 * 3_600_000;
+const storeAttempts = 10;
+const storeRetryMs = 500;
+
+/**
+ * Checks one SSO account with the identity provider, and applies the result. A rejection suspends the user immediately,
+ * any other failure after a grace period, and an outage of the provider never.
+ */
+@Injectable()
+export class AccountCheck {
+  /** When the provider last confirmed any account. */
+  #confirmedAt = 0;
+
+  constructor(
+    private readonly consensus: ConsensusService,
+    private readonly accounts: AccountsService,
+    private readonly provider: Provider,
+    private readonly notices: SecurityNotices,
+    private readonly logger: PinoLogger,
+    @Inject(ENVIRONMENT) private readonly environment: Pick<Environment, 'oidcAdminGroup'>,
+  ) {}
+
+  /** Returns the failure if the check should be retried soon. */
+  async run(userId: string, previousFailureAt = Infinity): Promise<ProviderFailure | undefined> {
+    const session = this.consensus.state.of(providerSessions).get(userId);
+    if (session && this.#isAbandoned(userId)) {
+      // Otherwise the token would keep its encryption key from being retired.
+      await this.consensus.executeAsSystem(noteFailedCheck, { userId, askedAt: session.askedAt, token: '' });
+      return undefined;
+    }
+    // There is no row after a restore from a backup, or if an earlier release got no refresh token.
+    if (!session?.token) {
+      await this.#noteFailure(userId, session, '', { message: 'there is no refresh token', isOutage: false });
+      return undefined;
+    }
+    const refreshToken = this.accounts.openToken(session.token);
+    if (refreshToken === undefined) {
+      const key = JSON.stringify(kidOf(session.token));
+      const message = `cannot decrypt the refresh token: add the key ${key} to SECRETS_KEYS again`;
+      return this.#noteFailure(userId, session, session.token, { message, isOutage: false });
+    }
+    const renewal = await this.provider.renew(refreshToken);
+    switch (renewal.outcome) {
+      case 'confirmed':
+        return this.#confirm(session, renewal);
+      case 'rejected':
+        if (isSuspended(this.consensus.state, userId)) await this.#noteFailure(userId, session, '', renewal.failure);
+        else await this.#suspend(session, 'rejected', renewal.failure);
+        return undefined;
+      case 'failed': {
+        const isRotated = renewal.refreshToken !== refreshToken;
+        // The provider did refresh the token, and then its signing keys were unavailable.
+        if (isRotated && renewal.failure.isOutage) return this.#confirm(session, { ...renewal, groups: null });
+        // It is no outage if the provider has confirmed other accounts since this one last failed.
+        if (renewal.failure.isOutage && this.#confirmedAt < previousFailureAt) return renewal.failure;
+        const sealed = this.accounts.sealToken(renewal.refreshToken);
+        const token = isRotated || kidOf(sealed) !== kidOf(session.token) ? sealed : session.token;
+        return this.#noteFailure(userId, session, token, renewal.failure);
+      }
+    }
+  }
+
+  #isAbandoned(userId: string): boolean {
+    const { state, now } = this.consensus;
+    const suspendedAt = state.of(users).get(userId)?.suspendedAt;
+    return !hasAccount(state, userId) || (suspendedAt !== undefined && now - Date.parse(suspendedAt) >= maxRetryMs);
+  }
+
+  async #confirm(
+    { userId, askedAt }: ProviderSessionEntity,
+    { refreshToken, groups, failure }: Omit<Extract<Renewal, { outcome: 'confirmed' }>, 'outcome'>,
+  ): Promise<ProviderFailure | undefined> {
+    this.#confirmedAt = this.consensus.now;
+    // An unchanged token is encrypted again too, so that an old key can be retired.
+    const renewed = { userId, askedAt, token: this.accounts.sealToken(refreshToken) };
+    const { result } = await retry(() => this.consensus.executeAsSystem(renewAccount, renewed));
+    if (result.askedAt === null) return failure;
+    const provided = { groups, adminGroup: this.environment.oidcAdminGroup };
+    if (groups === null && !failure && !hasGroups(this.consensus.state, userId, { ...provided, groups: [] }))
+      this.logger.warn({ userId }, "the identity provider did not list the user's groups, so they are unchanged");
+    if (!hasGroups(this.consensus.state, userId, provided))
+      await this.consensus.executeAsSystem(changeGroups, { userId, askedAt: result.askedAt, ...provided });
+    if (!failure && isSuspended(this.consensus.state, userId))
+      await this.consensus.executeAsSystem(resumeAccount, { userId });
+    return failure;
+  }
+
+  async #noteFailure(
+    userId: string,
+    session: ProviderSessionEntity | undefined,
+    token: string,
+    failure: ProviderFailure,
+  ): Promise<ProviderFailure> {
+    const { state, now } = this.consensus;
+    // During a rolling upgrade the first failure cannot be recorded, so only the last confirmation counts.
+    const canNote = state.clusterVersion >= (noteFailedCheck.since ?? 1);
+    if (canNote && (!session?.refusedAt || token !== session.token)) {
+      const noted = { userId, askedAt: session?.askedAt ?? null, token };
+      await retry(() => this.consensus.executeAsSystem(noteFailedCheck, noted));
+    }
+    if (!session || isSuspended(this.consensus.state, userId)) return failure;
+    const isGraceOver = !canNote || (session.refusedAt !== null && now - Date.parse(session.refusedAt) >= graceMs);
+    if (isGraceOver && now - Date.parse(session.askedAt) >= maxUnconfirmedMs)
+      await this.#suspend(session, 'unconfirmed', failure);
+    return failure;
+  }
+
+  async #suspend(
+    { userId, askedAt }: ProviderSessionEntity,
+    reason: SuspendAccount['reason'],
+    failure: ProviderFailure,
+  ): Promise<void> {
+    this.logger.warn({ userId, reason, ...failure }, 'suspending a user whom the identity provider does not confirm');
+    await this.consensus.executeAsSystem(suspendAccount, { userId, askedAt, reason });
+    const { state } = this.consensus;
+    const user = state.of(users).get(userId);
+    // The user notices that a session has ended, but not that their API tokens have stopped working.
+    const [apiToken] = state.of(tokens).list('byUser', [userId]);
+    if (user?.suspendedAt && apiToken) {
+      const requestId = `system-${randomUUID()}`;
+      this.notices.send({ kind: 'account-suspended', userId, email: user.email, actorId: null, requestId });
+    }
+  }
+}
+
+/** A rotated refresh token exists only in this node's memory, so storing it has to outlast a leader election. */
+async function retry<Result>(store: () => Promise<Result>): Promise<Result> {
+  for (let attempt = 1; attempt < storeAttempts; attempt++) {
+    try {
+      return await store();
+    } catch {
+      await wait(storeRetryMs, undefined, { ref: false });
+    }
+  }
+  return store();
+}

@@ -1,0 +1,27 @@
+import { defineCommand, theSystem } from '../../consensus/command';
+import { accounts } from '../accounts.table';
+import { liftSuspension } from '../suspension.rules';
+import { userGroups } from '../user-groups.table';
+
+export interface UnlinkUser {
+  readonly userId: string;
+}
+
+/**
+ * Turns a suspended SSO user into a password user. It follows a password reset by an administrator, which is the only
+ * way back when the account or the whole identity provider is gone.
+ */
+export const unlinkUser = defineCommand<UnlinkUser, null>({
+  type: 'user.unlink',
+  version: 1,
+  since: 4,
+  requires: theSystem,
+  apply(state, { userId }, context) {
+    for (const { issuer, subject } of state.of(accounts).list('byUser', [userId]))
+      state.of(accounts).delete(issuer, subject);
+    for (const { group } of state.of(userGroups).list('byUser', [userId])) state.of(userGroups).delete(userId, group);
+    liftSuspension(state, userId, context);
+    return null;
+  },
+  audit: ({ userId }) => ({ subject: { type: 'user', id: userId }, summary: 'unlink a suspended user from SSO' }),
+});

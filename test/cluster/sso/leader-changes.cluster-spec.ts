@@ -1,0 +1,80 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { PageLogin } from '../../support/company-accounts';
+import { CompanyAccounts } from '../../support/company-accounts';
+import { eventually } from '../../support/eventually';
+import { MockProvider } from '../../support/mock-provider';
+import { temporaryDirectory } from '../../support/postgres-directory';
+import { providerProfiles } from '../../support/provider-profiles';
+import { withReplicas } from '../database-engine/with-replicas';
+import type { ClusterOfProcesses, ClusterOptions } from '../processes/cluster-of-processes';
+import { withCluster } from '../processes/cluster-of-processes';
+
+type Access = 'admin' | 'user' | 'none' | 'unknown';
+type Run = (options: ClusterOptions, work: (cluster: ClusterOfProcesses) => Promise<void>) => Promise<void>;
+
+const engines: readonly [string, Run][] = [
+  ['Raft', withCluster],
+  ['CONSENSUS=database', (options, work) => withReplicas(work, options)],
+];
+
+// Dex rotates refresh tokens and never says `invalid_grant`, so both the token and the grace period must survive.
+it.each(engines)('with %s, a new leader continues the SSO checks where the old one stopped', async (_engine, run) => {
+  const company = await CompanyAccounts.with(() => MockProvider.start(providerProfiles.dex));
+  const directory = temporaryDirectory();
+  const clockFile = join(directory.path, 'clock');
+  const setClock = (minutes: number): void => writeFileSync(clockFile, String(minutes * 60_000));
+  setClock(0);
+  const variables = { ...company.variables, OIDC_ADMIN_GROUP: 'operators', CLOCK_AHEAD_FILE: clockFile };
+  const entryOf = (): string => join(__dirname, 'adjustable-clock.cjs');
+
+  async function apiTokenOf({ user, accessToken }: PageLogin): Promise<string> {
+    const response = await fetch(`${company.url}/v1/users/${user?.id}/tokens`, {
+      method: 'POST',
+      headers: { authorization: `Bearer ${accessToken}`, 'content-type': 'application/json', connection: 'close' },
+      body: JSON.stringify({ name: 'CI' }),
+    });
+    return ((await response.json()) as { readonly token: string }).token;
+  }
+
+  try {
+    await run({ size: 3, variables, entryOf }, async (cluster) => {
+      const accessOn = async (url: string, token: string): Promise<Access> => {
+        const response = await fetch(`${url}/v1/auth/me`, { headers: { authorization: `Bearer ${token}` } });
+        const { isAdmin } = (await response.json()) as { readonly isAdmin?: boolean };
+        if (!response.ok) return response.status === 401 ? 'none' : 'unknown';
+        return isAdmin ? 'admin' : 'user';
+      };
+      const reaches = (token: string, access: Access): Promise<boolean> =>
+        eventually(`the access on every node is ${access}`, async (seen) => {
+          const found = await Promise.all(cluster.running.map(({ url }) => accessOn(url, token)));
+          return seen(found).every((each) => each === access);
+        });
+      company.serve(...cluster.nodes);
+      const [leaver, stayer] = [company.aPerson({ groups: ['operators'] }), company.aPerson({ groups: ['operators'] })];
+      const leaverSession = await company.loginOf(leaver.login);
+      const leaverToken = await apiTokenOf(leaverSession);
+      const stayerToken = await apiTokenOf(await company.loginOf(stayer.login));
+
+      company.provider.accounts.delete(leaver.login);
+      company.provider.accounts.set(stayer.login, { email: stayer.email });
+      setClock(11);
+      await eventually('a check has failed', () =>
+        cluster.nodes.some(({ log }) => log.includes('SSO account checks failed')),
+      );
+      await reaches(stayerToken, 'user');
+      await (await cluster.leader()).kill();
+      await cluster.leader();
+
+      setClock(17);
+      await reaches(leaverToken, 'none');
+      await reaches(leaverSession.accessToken, 'none');
+      company.provider.accounts.set(stayer.login, { email: stayer.email, groups: ['operators'] });
+      setClock(30);
+      await reaches(stayerToken, 'admin');
+    });
+  } finally {
+    await company.close();
+    directory.remove();
+  }
+});

@@ -1,0 +1,49 @@
+import type { TestProvider } from '../support/company-accounts';
+import { IdentityProvider } from '../support/identity-provider';
+import { MockProvider } from '../support/mock-provider';
+import { providerProfiles } from '../support/provider-profiles';
+import { fullAccess, noAccess, SsoWorld } from '../support/sso-world';
+
+interface Case {
+  readonly name: string;
+  readonly start: (publicUrl: string) => Promise<TestProvider>;
+  readonly hasGroups: boolean;
+}
+
+const cases: readonly Case[] = [
+  { name: 'oidc-provider', start: (publicUrl) => IdentityProvider.start(publicUrl), hasGroups: true },
+  ...Object.entries(providerProfiles).map(([name, profile]) => ({
+    name: `a mock of ${name}`,
+    start: () => MockProvider.start(profile),
+    hasGroups: profile.groupsIn.length > 0,
+  })),
+];
+
+describe.each(cases)('SSO with $name', ({ start, hasGroups }) => {
+  let sso: SsoWorld<TestProvider>;
+  beforeAll(async () => (sso = await SsoWorld.start(start)));
+  afterAll(() => sso?.close());
+
+  it('ends all access of a removed user within 20 minutes, and takes nothing from a user who stays', async () => {
+    const [leaver, stayer] = [await sso.aUser({ groups: ['operators'] }), await sso.aUser({ groups: ['operators'] })];
+    sso.provider.accounts.delete(leaver.login);
+    await sso.pass(20);
+    expect(await sso.accessOf(leaver)).toEqual(noAccess);
+    await sso.pass(40, 5);
+    expect(await sso.accessOf(leaver)).toEqual(noAccess);
+    expect(await sso.accessOf(stayer)).toEqual(fullAccess);
+    expect(await sso.isAdmin(stayer)).toBe(hasGroups);
+  });
+
+  if (!hasGroups) return;
+
+  it('removes the roles of the last group within 20 minutes, or at the next sign-in', async () => {
+    const [idle, active] = [await sso.aUser({ groups: ['operators'] }), await sso.aUser({ groups: ['operators'] })];
+    for (const { login, email } of [idle, active]) sso.provider.accounts.set(login, { email });
+    await sso.company.loginOf(active.login);
+    expect([await sso.isAdmin(idle), await sso.isAdmin(active)]).toEqual([true, false]);
+    await sso.pass(20);
+    expect(await sso.isAdmin(idle)).toBe(false);
+    expect(await sso.accessOf(idle)).toEqual(fullAccess);
+  });
+});

@@ -1,0 +1,274 @@
+import { PinoLogger } from 'nestjs-pino';
+import { createHash, randomBytes } from 'node:crypto';
+import { AccountsService } from '../../apps/server/src/accounts/accounts.service';
+import { refuseAccount } from '../../apps/server/src/accounts/commands/refuse-account.command';
+import { signIn } from '../../apps/server/src/accounts/commands/sign-in.command';
+import { providerSessions } from '../../apps/server/src/accounts/provider-sessions.table';
+import { Rejected } from '../../apps/server/src/common/problems/rejected';
+import { ConsensusService } from '../../apps/server/src/consensus/consensus.service';
+import { PasswordReset } from '../../apps/server/src/users/password-reset';
+import { eventually } from '../support/eventually';
+import { Mailer } from '../support/mailer';
+import { MockProvider } from '../support/mock-provider';
+import { PlainBrowser } from '../support/plain-browser';
+import { problemIn } from '../support/problem';
+import type { OAuthError, ProviderProfile } from '../support/provider-profiles';
+import { providerProfiles } from '../support/provider-profiles';
+import type { SsoUser } from '../support/sso-world';
+import { fullAccess, minuteMs, noAccess, SsoWorld } from '../support/sso-world';
+
+let sso: SsoWorld<MockProvider>;
+let consensus: ConsensusService;
+const mailer = new Mailer();
+const password = 'correct horse battery';
+const unavailable: OAuthError = { status: 503, error: 'temporarily_unavailable' };
+
+function useProvider(profile: ProviderProfile): void {
+  beforeAll(async () => {
+    const settings = { SECURITY_NOTICES_URL: noticesUrl };
+    sso = await SsoWorld.start(() => MockProvider.start(profile), settings);
+    consensus = sso.world.app.get(ConsensusService);
+  });
+  afterEach(() => {
+    sso.provider.fault = () => undefined;
+    jest.restoreAllMocks();
+  });
+  afterAll(() => sso?.close());
+}
+
+let noticesUrl: string;
+beforeAll(async () => (noticesUrl = await mailer.url()));
+afterAll(() => mailer.close());
+
+function failFor(users: readonly SsoUser[], endpoint: 'token' | 'userinfo', error: OAuthError): void {
+  sso.provider.fault = (called, subject) =>
+    called === endpoint && users.some(({ login }) => login === subject) ? error : undefined;
+}
+
+describe('with rotating refresh tokens, and groups in userinfo', () => {
+  useProvider({ ...providerProfiles.gitlab, scopes: providerProfiles.okta.scopes });
+
+  it('suspends the API tokens of a user whose refresh token expired, until the next sign-in', async () => {
+    const user = await sso.aUser({ groups: ['operators'] });
+    sso.provider.expireRefreshTokens(user.login);
+    await sso.pass(20);
+    const refused = problemIn(await sso.world.as(user.apiToken, 'get', '/v1/projects'), 401, 'unauthenticated');
+    expect(refused.detail).toContain('sign in with SSO again');
+    const shown = await sso.world.asAdmin('get', `/v1/users/${user.id}`).expect(200);
+    expect(shown.body.suspendedAt).toEqual(expect.any(String));
+    expect(await mailer.heard(user.id, 1)).toMatchObject([{ kind: 'account-suspended', email: user.email }]);
+
+    await sso.pass(30 * 24 * 60, 10 * 24 * 60);
+    await sso.company.loginOf(user.login);
+    expect(await sso.accessOf(user)).toEqual({ ...noAccess, apiToken: 200 });
+    expect(await sso.isAdmin(user)).toBe(true);
+  });
+
+  it('keeps the rotated refresh token and the groups while userinfo is unavailable', async () => {
+    const user = await sso.aUser({ groups: ['operators'] });
+    failFor([user], 'userinfo', unavailable);
+    await sso.pass(30);
+    expect([await sso.accessOf(user), await sso.isAdmin(user)]).toEqual([fullAccess, true]);
+    sso.provider.fault = () => undefined;
+    sso.provider.accounts.set(user.login, { email: user.email });
+    await sso.pass(2);
+    expect([await sso.accessOf(user), await sso.isAdmin(user)]).toEqual([fullAccess, false]);
+  });
+
+  it('keeps the rotated refresh token when the cluster cannot store it at the first attempt', async () => {
+    const user = await sso.aUser();
+    const execute = consensus.executeAsSystem.bind(consensus);
+    let hasFailed = false;
+    jest.spyOn(consensus, 'executeAsSystem').mockImplementation((command, payload) => {
+      if (hasFailed || !('userId' in payload) || payload.userId !== user.id) return execute(command, payload);
+      hasFailed = true;
+      return Promise.reject(new Rejected('no-leader'));
+    });
+    await sso.pass(40);
+    expect([hasFailed, await sso.accessOf(user)]).toEqual([true, fullAccess]);
+  });
+
+  it('suspends a user whom only userinfo rejects', async () => {
+    const user = await sso.aUser();
+    failFor([user], 'userinfo', { status: 401, error: 'invalid_token' });
+    await sso.pass(20);
+    expect(await sso.accessOf(user)).toEqual(noAccess);
+  });
+
+  it.each([unavailable, { status: 500, error: 'unknown_error' }, { status: 429, error: 'too_many_requests' }])(
+    'suspends nobody during an outage with status $status',
+    async (error) => {
+      const user = await sso.aUser();
+      sso.provider.fault = () => error;
+      await sso.pass(120, 10);
+      sso.provider.fault = () => undefined;
+      await sso.pass(2);
+      expect(await sso.accessOf(user)).toEqual(fullAccess);
+    },
+  );
+
+  it('tolerates errors for a few minutes, and resumes API tokens once a longer fault is over', async () => {
+    const [brief, long] = [await sso.aUser(), await sso.aUser()];
+    const error = { status: 401, error: 'invalid_client' };
+    failFor([brief, long], 'token', error);
+    await sso.pass(13);
+    failFor([long], 'token', error);
+    await sso.pass(7);
+    expect([await sso.accessOf(brief), await sso.accessOf(long)]).toEqual([fullAccess, noAccess]);
+    sso.provider.fault = () => undefined;
+    await sso.pass(11);
+    expect(await sso.accessOf(long)).toEqual({ ...noAccess, apiToken: 200 });
+  });
+
+  it('discards a refresh token that has failed for a week', async () => {
+    const user = await sso.aUser();
+    const storedToken = (): string | undefined => consensus.state.of(providerSessions).get(user.id)?.token;
+    failFor([user], 'token', providerProfiles.dex.expired);
+    await sso.pass(20);
+    expect(storedToken()).not.toBe('');
+    await sso.pass(8 * 24 * 60, 4 * 24 * 60);
+    expect([storedToken(), await sso.accessOf(user)]).toEqual(['', noAccess]);
+  });
+
+  it('suspends an account that keeps getting 503 while the provider confirms others', async () => {
+    const [failing] = [await sso.aUser(), await sso.aUser()];
+    failFor([failing], 'token', unavailable);
+    await sso.pass(30);
+    expect(await sso.accessOf(failing)).toEqual(noAccess);
+  });
+
+  it('suspends a user whose refresh token cannot be decrypted, until the key is back', async () => {
+    const user = await sso.aUser();
+    const warn = jest.spyOn(PinoLogger.prototype, 'warn');
+    const open = jest.spyOn(AccountsService.prototype, 'openToken').mockReturnValue(undefined);
+    await sso.pass(20);
+    expect(await sso.accessOf(user)).toEqual(noAccess);
+    expect(JSON.stringify(warn.mock.calls)).toContain('SECRETS_KEYS');
+    open.mockRestore();
+    await sso.pass(11);
+    expect((await sso.accessOf(user)).apiToken).toBe(200);
+  });
+
+  it("does not publish a removed user's scheduled change, and no longer counts their approval", async () => {
+    const { world } = sso;
+    const [leaver, stayer] = [await sso.aUser({ groups: ['operators'] }), await sso.aUser({ groups: ['operators'] })];
+    const project = await world.aProject();
+    const schema = await world.aSchema();
+    const schedule = async (author: SsoUser, minutes: number): Promise<{ id: string; hash: string }> => {
+      const { key } = await world.aConfig(project, schema);
+      const items = [{ projectId: project.id, key, operation: 'update', content: { port: 2 }, expectedVersion: 1 }];
+      const request = { title: 'Later', items, publishAt: new Date(consensus.now + minutes * minuteMs).toISOString() };
+      return (await world.as(author.console, 'post', '/v1/requests').send(request).expect(201)).body;
+    };
+    const read = async ({ id }: { id: string }) => (await world.asAdmin('get', `/v1/requests/${id}`).expect(200)).body;
+    const [ofLeaver, ofStayer] = [await schedule(leaver, 21), await schedule(stayer, 21)];
+    const approved = await schedule(stayer, 600);
+    const approval = { hash: approved.hash };
+    await world.as(leaver.console, 'post', `/v1/requests/${approved.id}/approve`).send(approval).expect(200);
+    const { approvals: before } = await read(approved);
+
+    sso.provider.accounts.delete(leaver.login);
+    await sso.pass(22);
+    const isSettled = async (request: { id: string }): Promise<boolean> =>
+      ['published', 'failed'].includes((await read(request)).state);
+    await eventually(async () => (await isSettled(ofLeaver)) && isSettled(ofStayer));
+    expect(await read(ofLeaver)).toMatchObject({ state: 'failed', problem: expect.stringContaining('suspended') });
+    expect(await read(ofStayer)).toMatchObject({ state: 'published' });
+    expect([before.length, (await read(approved)).approvals.length]).toEqual([1, 0]);
+  });
+
+  it('does not let cg redeem a login that was granted just before the suspension', async () => {
+    const user = await sso.aUser();
+    sso.provider.accounts.delete(user.login);
+    await sso.pass(9);
+    const secret = randomBytes(32).toString('base64url');
+    const code = createHash('sha256').update(secret).digest('hex').slice(0, 15);
+    await sso.world.as(user.console, 'post', '/v1/auth/grants').send({ code, machine: 'laptop' }).expect(200);
+    await sso.pass(2);
+    problemIn(await sso.world.http('post', '/v1/auth/exchange').send({ secret }), 403, 'login-not-granted');
+  });
+
+  async function aRemovedAdmin(): Promise<SsoUser> {
+    const person = sso.company.aPerson();
+    await sso.world.aUser({ email: person.email, isAdmin: true });
+    const browser = new PlainBrowser();
+    await sso.company.signIn(browser, person.login);
+    expect((await sso.company.link(browser, password)).status).toBe(200);
+    const user = await sso.signIn(person);
+    sso.provider.accounts.delete(user.login);
+    await sso.pass(20);
+    return user;
+  }
+
+  it('rejects the password of a removed system administrator', async () => {
+    const { email } = await aRemovedAdmin();
+    const response = await sso.world.http('post', '/v1/auth/login').send({ email, password });
+    expect(problemIn(response, 403, 'forbidden').detail).toContain('suspended');
+  });
+
+  it.each<[string, (user: SsoUser, password: string) => Promise<unknown>]>([
+    ['an admin', ({ id }, password) => sso.world.asAdmin('patch', `/v1/users/${id}`).send({ password }).expect(200)],
+    ['reset-password', ({ email }, password) => sso.world.app.get(PasswordReset).reset({ email, password })],
+  ])('turns a suspended user into a password user when %s sets a new password', async (_who, setPassword) => {
+    const user = await aRemovedAdmin();
+    await setPassword(user, 'a brand new passphrase');
+    await sso.pass(20, 5);
+    const session = await sso.world.logIn(user.email, 'a brand new passphrase');
+    await sso.world.as(session, 'get', '/v1/users').expect(200);
+  });
+
+  describe('state from 0.3.0, or from a backup', () => {
+    it('suspends the API tokens of a user whom 0.3.0 had refused, and never deletes them', async () => {
+      const user = await sso.aUser();
+      const askedAt = consensus.state.of(providerSessions).get(user.id)?.askedAt ?? '';
+      await consensus.executeAsSystem(refuseAccount, { userId: user.id, askedAt, withTokens: false });
+      await sso.pass(20);
+      expect(await sso.accessOf(user)).toEqual(noAccess);
+      await sso.pass(8 * 24 * 60, 4 * 24 * 60);
+      await sso.company.loginOf(user.login);
+      expect((await sso.accessOf(user)).apiToken).toBe(200);
+    });
+
+    it('gives an account without a stored refresh token a short session', async () => {
+      const execute = consensus.execute.bind(consensus);
+      const stored = jest
+        .spyOn(consensus, 'execute')
+        .mockImplementation((command, payload, context) =>
+          execute(command, command.type === signIn.type ? { ...payload, token: null } : payload, context),
+        );
+      const user = await sso.aUser();
+      stored.mockRestore();
+      await sso.pass(10);
+      expect(await sso.accessOf(user)).toEqual(fullAccess);
+      await sso.pass(10);
+      expect(await sso.accessOf(user)).toEqual(noAccess);
+    });
+
+    it('ends sessions during a rolling upgrade, and suspends API tokens when it is complete', async () => {
+      const version = jest.spyOn(consensus.state, 'clusterVersion', 'get').mockReturnValue(3);
+      const [removed, failing, stayer] = [await sso.aUser(), await sso.aUser(), await sso.aUser()];
+      sso.provider.accounts.delete(removed.login);
+      failFor([failing], 'token', providerProfiles.dex.expired);
+      await sso.pass(20);
+      for (const user of [removed, failing]) expect(await sso.accessOf(user)).toEqual({ ...noAccess, apiToken: 200 });
+      version.mockRestore();
+      await sso.pass(20);
+      for (const user of [removed, failing]) expect(await sso.accessOf(user)).toEqual(noAccess);
+      expect(await sso.accessOf(stayer)).toEqual(fullAccess);
+    });
+  });
+
+  it('checks the other accounts on time while 60 keep failing', async () => {
+    const failing = new Set<string>();
+    for (let count = 0; count < 60; count++) {
+      const { login } = sso.company.aPerson();
+      failing.add(login);
+      await sso.company.loginOf(login);
+    }
+    const leavers = [await sso.aUser(), await sso.aUser(), await sso.aUser()];
+    sso.provider.fault = (_endpoint, subject) => (failing.has(subject) ? unavailable : undefined);
+    for (const { login } of leavers) sso.provider.accounts.delete(login);
+    await sso.pass(20, 2);
+    for (const leaver of leavers) expect((await sso.accessOf(leaver)).console).toBe(401);
+  });
+});

@@ -1,0 +1,96 @@
+import { createHash, randomBytes } from 'node:crypto';
+import { AccountRenewals } from '../../apps/server/src/accounts/account-renewals';
+import { ConsensusNode } from '../../apps/server/src/consensus/consensus-node';
+import type { PageLogin, TestProvider } from './company-accounts';
+import { CompanyAccounts } from './company-accounts';
+import type { ProvidedAccount } from './identity-provider';
+import type { World } from './world';
+import { aWorld, unique } from './world';
+
+export const minuteMs = 60_000;
+
+interface Credential {
+  readonly accessToken: string;
+}
+
+/** A signed-in SSO user with every kind of credential. */
+export interface SsoUser {
+  readonly login: string;
+  readonly email: string;
+  readonly id: string;
+  readonly console: PageLogin;
+  readonly cli: Credential;
+  readonly apiToken: Credential;
+}
+
+/** The result of `accessOf` for a user whose credentials all work, and for one with none that works. */
+export const fullAccess = { console: 200, cli: 200, apiToken: 200 };
+export const noAccess = { console: 401, cli: 401, apiToken: 401 };
+
+/** A node with SSO, its identity provider, and a clock that the test advances. Members of `operators` are admins. */
+export class SsoWorld<Provider extends TestProvider> {
+  private constructor(
+    readonly company: CompanyAccounts<Provider>,
+    readonly world: World,
+  ) {}
+
+  static async start<Provider extends TestProvider>(
+    startProvider: (publicUrl: string) => Promise<Provider>,
+    variables: Readonly<Record<string, string>> = {},
+  ): Promise<SsoWorld<Provider>> {
+    const company = await CompanyAccounts.with(startProvider);
+    const world = await aWorld({ ...company.variables, OIDC_ADMIN_GROUP: 'operators', ...variables });
+    company.serve(world);
+    return new SsoWorld(company, world);
+  }
+
+  get provider(): Provider {
+    return this.company.provider;
+  }
+
+  async close(): Promise<void> {
+    await this.world.close();
+    await this.company.close();
+  }
+
+  aUser(account?: ProvidedAccount): Promise<SsoUser> {
+    return this.signIn(this.company.aPerson(account));
+  }
+
+  /** Signs in to the console, logs in `cg` through it, and creates an API token. */
+  async signIn({ login, email }: Pick<SsoUser, 'login' | 'email'>): Promise<SsoUser> {
+    const { world } = this;
+    const session = await this.company.loginOf(login);
+    if (!session.user) throw new Error(`${login} could not sign in`);
+    const { id } = session.user;
+    const secret = randomBytes(32).toString('base64url');
+    const code = createHash('sha256').update(secret).digest('hex').slice(0, 15);
+    await world.as(session, 'post', '/v1/auth/grants').send({ code, machine: 'laptop' }).expect(200);
+    const cli = await world.http('post', '/v1/auth/exchange').send({ secret }).expect(200);
+    const name = unique('ci');
+    const token = await world.as(session, 'post', `/v1/users/${id}/tokens`).send({ name }).expect(201);
+    return { login, email, id, console: session, cli: cli.body, apiToken: { accessToken: token.body.token } };
+  }
+
+  /** The HTTP status that each of the user's credentials gets. */
+  async accessOf(user: SsoUser): Promise<typeof fullAccess> {
+    const status = async (credential: Credential): Promise<number> =>
+      (await this.world.as(credential, 'get', '/v1/auth/me')).status;
+    return { console: await status(user.console), cli: await status(user.cli), apiToken: await status(user.apiToken) };
+  }
+
+  async isAdmin({ apiToken }: SsoUser): Promise<boolean> {
+    return (await this.world.as(apiToken, 'get', '/v1/auth/me').expect(200)).body.isAdmin;
+  }
+
+  /** Advances the clock in steps, and lets the leader finish the checks that are due after each. */
+  async pass(minutes: number, stepMinutes = 1): Promise<void> {
+    const { clock } = this.world.app.get(ConsensusNode);
+    const renewals = this.world.app.get(AccountRenewals);
+    for (let passed = 0; passed < minutes; passed += stepMinutes) {
+      await renewals.checkDueAccounts();
+      clock.follow(clock.now + stepMinutes * minuteMs);
+      await renewals.checkDueAccounts();
+    }
+  }
+}
