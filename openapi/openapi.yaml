@@ -24289,7 +24289,7 @@ info:
        (`GET /v1/read/{apiKey}/{key}`).
 
     Every error is a problem of RFC 9457; its `type` leads to a page that says what to do ([all of them](/problems)).
-  version: 0.1.0
+  version: 0.4.0
   contact: {}
   license:
     name: Apache-2.0
@@ -24634,7 +24634,7 @@ components:
           description: Milliseconds since the leader last heard of it; null when it never has, or could not be asked.
         version:
           type: string
-          example: 0.1.0
+          example: 0.4.0
           description: The release that it runs.
         encryption:
           description: The state of its encryption keys, checked every 2 s.

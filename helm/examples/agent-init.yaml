@@ -20,7 +20,7 @@ spec:
               type: RuntimeDefault
           initContainers:
             - name: configs
-              image: config-guardian:0.1.0
+              image: config-guardian:0.4.0 # x-release-please-version
               command: [cg, agent, --once]
               args:
                 - --url=http://config-guardian.config:8080

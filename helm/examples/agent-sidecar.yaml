@@ -25,7 +25,7 @@ spec:
           type: RuntimeDefault
       initContainers:
         - name: configs
-          image: config-guardian:0.1.0
+          image: config-guardian:0.4.0 # x-release-please-version
           # With this, an init container runs on beside the service.
           restartPolicy: Always
           command: [cg, agent]

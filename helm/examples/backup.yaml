@@ -35,7 +35,7 @@ spec:
               type: RuntimeDefault
           containers:
             - name: backup
-              image: config-guardian:0.1.0
+              image: config-guardian:0.4.0 # x-release-please-version
               command: [sh, -ec]
               args:
                 - |

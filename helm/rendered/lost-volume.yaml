@@ -8,9 +8,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
 data:
   LOG_LEVEL: "info"
   # Here and not in the pods, so that a change restarts none: the one that cannot start reads it when it tries again.
@@ -25,9 +25,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
 spec:
   podSelector:
     matchLabels:
@@ -59,9 +59,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
 spec:
   # One at a time, whatever the size: the next may go when this one has caught up.
   maxUnavailable: 1
@@ -80,9 +80,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
 automountServiceAccountToken: false
 ---
 # templates/services.yaml
@@ -94,9 +94,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
     app.kubernetes.io/component: clients
 spec:
   type: ClusterIP
@@ -118,9 +118,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
     app.kubernetes.io/component: peers
 spec:
   clusterIP: None
@@ -147,9 +147,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
     app.kubernetes.io/component: member
 spec:
   replicas: 3
@@ -166,9 +166,9 @@ spec:
       labels:
         app.kubernetes.io/name: config-guardian
         app.kubernetes.io/instance: config-guardian
-        app.kubernetes.io/version: "0.1.0"
+        app.kubernetes.io/version: "0.4.0"
         app.kubernetes.io/managed-by: Helm
-        helm.sh/chart: config-guardian-0.1.0
+        helm.sh/chart: config-guardian-0.4.0
         app.kubernetes.io/component: member
       annotations:
         checksum/config: f3bf8d6461d0e3caeb4f3b95d3421143601603fa53d7ec9f4634d2a6722b32f2
@@ -242,7 +242,7 @@ spec:
               mountPath: /var/run/postgresql
       containers:
         - name: node
-          image: config-guardian:0.1.0
+          image: config-guardian:0.4.0
           imagePullPolicy: IfNotPresent
           # The first members form the cluster; those that are added later, or come back without their disk under a new name, join it.
           command: [sh, -c]

@@ -8,9 +8,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
 data:
   AUTH_RULES: "strict"
   LOG_LEVEL: "info"
@@ -27,9 +27,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
     grafana_dashboard: "1"
 data:
   operators.json: |-
@@ -2671,9 +2671,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
   annotations:
     nginx.ingress.kubernetes.io/ssl-redirect: "false"
 spec:
@@ -2710,9 +2710,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
 spec:
   podSelector:
     matchLabels:
@@ -2751,9 +2751,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
 spec:
   # One at a time, whatever the size: the next may go when this one has caught up.
   maxUnavailable: 1
@@ -2772,9 +2772,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
 spec:
   # Recording rules of one cluster, which is what has one pair of the labels namespace and service. The chart puts them into a
   # PrometheusRule, docker-compose.yml mounts them as they are; npm run test:deploy runs them through promtool.
@@ -2898,9 +2898,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
 spec:
   # Alerts of one cluster, which is what has one pair of the labels namespace and service. Each has a section in
   # docs/runbook.md. Severity critical wakes somebody, warning waits for the morning.
@@ -3295,9 +3295,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
 automountServiceAccountToken: false
 ---
 # templates/servicemonitor.yaml
@@ -3309,9 +3309,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
 spec:
   # The rules ask for the job config-guardian.
   jobLabel: app.kubernetes.io/name
@@ -3338,9 +3338,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
     app.kubernetes.io/component: clients
 spec:
   type: ClusterIP
@@ -3362,9 +3362,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
     app.kubernetes.io/component: peers
 spec:
   clusterIP: None
@@ -3391,9 +3391,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
     app.kubernetes.io/component: member
 spec:
   replicas: 3
@@ -3410,9 +3410,9 @@ spec:
       labels:
         app.kubernetes.io/name: config-guardian
         app.kubernetes.io/instance: config-guardian
-        app.kubernetes.io/version: "0.1.0"
+        app.kubernetes.io/version: "0.4.0"
         app.kubernetes.io/managed-by: Helm
-        helm.sh/chart: config-guardian-0.1.0
+        helm.sh/chart: config-guardian-0.4.0
         app.kubernetes.io/component: member
       annotations:
         checksum/config: 5f7076372653b83312351bef734cb6cdbb00da29e647ce7c5f33c4d3b9be875f

@@ -8,9 +8,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
 data:
   LOG_LEVEL: "info"
 ---
@@ -23,9 +23,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
 spec:
   podSelector:
     matchLabels:
@@ -57,9 +57,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
 spec:
   # One at a time, whatever the size: the next may go when this one has caught up.
   maxUnavailable: 1
@@ -78,9 +78,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
 spec:
   # Recording rules of one cluster, which is what has one pair of the labels namespace and service. The chart puts them into a
   # PrometheusRule, docker-compose.yml mounts them as they are; npm run test:deploy runs them through promtool.
@@ -204,9 +204,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
 spec:
   # Alerts of one cluster, which is what has one pair of the labels namespace and service. Each has a section in
   # docs/runbook.md. Severity critical wakes somebody, warning waits for the morning.
@@ -601,9 +601,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
     app.kubernetes.io/component: replica
 spec:
   # How many is the business of the HorizontalPodAutoscaler.
@@ -623,9 +623,9 @@ spec:
       labels:
         app.kubernetes.io/name: config-guardian
         app.kubernetes.io/instance: config-guardian
-        app.kubernetes.io/version: "0.1.0"
+        app.kubernetes.io/version: "0.4.0"
         app.kubernetes.io/managed-by: Helm
-        helm.sh/chart: config-guardian-0.1.0
+        helm.sh/chart: config-guardian-0.4.0
         app.kubernetes.io/component: replica
       annotations:
         checksum/config: f3bf8d6461d0e3caeb4f3b95d3421143601603fa53d7ec9f4634d2a6722b32f2
@@ -699,7 +699,7 @@ spec:
               mountPath: /var/run/postgresql
       containers:
         - name: node
-          image: config-guardian:0.1.0
+          image: config-guardian:0.4.0
           imagePullPolicy: IfNotPresent
           envFrom:
             - configMapRef:
@@ -824,9 +824,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
     app.kubernetes.io/component: replica
 spec:
   scaleTargetRef:
@@ -868,9 +868,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
     app.kubernetes.io/component: read
 spec:
   type: ClusterIP
@@ -892,9 +892,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
     app.kubernetes.io/component: replica
 spec:
   maxUnavailable: 1
@@ -913,9 +913,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
 automountServiceAccountToken: false
 ---
 # templates/servicemonitor.yaml
@@ -927,9 +927,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
 spec:
   # The rules ask for the job config-guardian.
   jobLabel: app.kubernetes.io/name
@@ -956,9 +956,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
     app.kubernetes.io/component: clients
 spec:
   type: ClusterIP
@@ -980,9 +980,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
     app.kubernetes.io/component: peers
 spec:
   clusterIP: None
@@ -1009,9 +1009,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
     app.kubernetes.io/component: member
 spec:
   replicas: 3
@@ -1028,9 +1028,9 @@ spec:
       labels:
         app.kubernetes.io/name: config-guardian
         app.kubernetes.io/instance: config-guardian
-        app.kubernetes.io/version: "0.1.0"
+        app.kubernetes.io/version: "0.4.0"
         app.kubernetes.io/managed-by: Helm
-        helm.sh/chart: config-guardian-0.1.0
+        helm.sh/chart: config-guardian-0.4.0
         app.kubernetes.io/component: member
       annotations:
         checksum/config: f3bf8d6461d0e3caeb4f3b95d3421143601603fa53d7ec9f4634d2a6722b32f2
@@ -1104,7 +1104,7 @@ spec:
               mountPath: /var/run/postgresql
       containers:
         - name: node
-          image: config-guardian:0.1.0
+          image: config-guardian:0.4.0
           imagePullPolicy: IfNotPresent
           # The first members form the cluster; those that are added later, or come back without their disk under a new name, join it.
           command: [sh, -c]

@@ -8,9 +8,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
 data:
   LOG_LEVEL: "info"
 ---
@@ -23,9 +23,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
     app.kubernetes.io/component: member
 spec:
   replicas: 3
@@ -44,9 +44,9 @@ spec:
       labels:
         app.kubernetes.io/name: config-guardian
         app.kubernetes.io/instance: config-guardian
-        app.kubernetes.io/version: "0.1.0"
+        app.kubernetes.io/version: "0.4.0"
         app.kubernetes.io/managed-by: Helm
-        helm.sh/chart: config-guardian-0.1.0
+        helm.sh/chart: config-guardian-0.4.0
         app.kubernetes.io/component: member
       annotations:
         checksum/config: f3bf8d6461d0e3caeb4f3b95d3421143601603fa53d7ec9f4634d2a6722b32f2
@@ -73,7 +73,7 @@ spec:
                   app.kubernetes.io/component: member
       containers:
         - name: node
-          image: config-guardian:0.1.0
+          image: config-guardian:0.4.0
           imagePullPolicy: IfNotPresent
           envFrom:
             - configMapRef:
@@ -178,9 +178,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
 spec:
   podSelector:
     matchLabels:
@@ -201,9 +201,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
 spec:
   # One at a time, whatever the size: the next may go when this one has caught up.
   maxUnavailable: 1
@@ -222,9 +222,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
 spec:
   # Recording rules of one cluster, which is what has one pair of the labels namespace and service. The chart puts them into a
   # PrometheusRule, docker-compose.yml mounts them as they are; npm run test:deploy runs them through promtool.
@@ -348,9 +348,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
 spec:
   # Alerts of one cluster, which is what has one pair of the labels namespace and service. Each has a section in
   # docs/runbook.md. Severity critical wakes somebody, warning waits for the morning.
@@ -745,9 +745,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
 automountServiceAccountToken: false
 ---
 # templates/servicemonitor.yaml
@@ -759,9 +759,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
 spec:
   # The rules ask for the job config-guardian.
   jobLabel: app.kubernetes.io/name
@@ -788,9 +788,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
     app.kubernetes.io/component: clients
 spec:
   type: ClusterIP
@@ -812,9 +812,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
     app.kubernetes.io/component: peers
 spec:
   clusterIP: None

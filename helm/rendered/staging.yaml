@@ -8,9 +8,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
 data:
   LOG_LEVEL: "info"
 ---
@@ -23,9 +23,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
     grafana_dashboard: "1"
 data:
   operators.json: |-
@@ -2667,9 +2667,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
 spec:
   podSelector:
     matchLabels:
@@ -2701,9 +2701,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
 spec:
   # One at a time, whatever the size: the next may go when this one has caught up.
   maxUnavailable: 1
@@ -2722,9 +2722,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
     release: prometheus
 spec:
   # Recording rules of one cluster, which is what has one pair of the labels namespace and service. The chart puts them into a
@@ -2849,9 +2849,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
     release: prometheus
 spec:
   # Alerts of one cluster, which is what has one pair of the labels namespace and service. Each has a section in
@@ -3247,9 +3247,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
 automountServiceAccountToken: false
 ---
 # templates/servicemonitor.yaml
@@ -3261,9 +3261,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
     release: prometheus
 spec:
   # The rules ask for the job config-guardian.
@@ -3291,9 +3291,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
     app.kubernetes.io/component: clients
 spec:
   type: ClusterIP
@@ -3315,9 +3315,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
     app.kubernetes.io/component: peers
 spec:
   clusterIP: None
@@ -3344,9 +3344,9 @@ metadata:
   labels:
     app.kubernetes.io/name: config-guardian
     app.kubernetes.io/instance: config-guardian
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: config-guardian-0.1.0
+    helm.sh/chart: config-guardian-0.4.0
     app.kubernetes.io/component: member
 spec:
   replicas: 3
@@ -3363,9 +3363,9 @@ spec:
       labels:
         app.kubernetes.io/name: config-guardian
         app.kubernetes.io/instance: config-guardian
-        app.kubernetes.io/version: "0.1.0"
+        app.kubernetes.io/version: "0.4.0"
         app.kubernetes.io/managed-by: Helm
-        helm.sh/chart: config-guardian-0.1.0
+        helm.sh/chart: config-guardian-0.4.0
         app.kubernetes.io/component: member
       annotations:
         checksum/config: f3bf8d6461d0e3caeb4f3b95d3421143601603fa53d7ec9f4634d2a6722b32f2
@@ -3439,7 +3439,7 @@ spec:
               mountPath: /var/run/postgresql
       containers:
         - name: node
-          image: config-guardian:0.1.0
+          image: config-guardian:0.4.0
           imagePullPolicy: IfNotPresent
           # The first members form the cluster; those that are added later, or come back without their disk under a new name, join it.
           command: [sh, -c]

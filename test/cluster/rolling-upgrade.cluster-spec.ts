@@ -26,6 +26,16 @@ async function clusterVersion(cluster: ClusterOfProcesses, node: ClusterNode): P
   return reply.type === 'answer' ? reply.body['clusterVersion'] : undefined;
 }
 
+async function memberVersions(cluster: ClusterOfProcesses, node: ClusterNode): Promise<Record<string, string>> {
+  const reply = await cluster.admin.send(node.url, 'GET', '/v1/cluster?consistency=local');
+  const members = (reply.type === 'answer' ? reply.body['members'] : []) as readonly { id: string; version: string }[];
+  return Object.fromEntries(members.map(({ id, version }) => [id, version]));
+}
+
+/** The release whose newest cluster version this is. */
+const releaseAt = (version: number): string =>
+  Object.entries(releasedBuilds).find(([, build]) => build.clusterVersion === version)?.[0] ?? release;
+
 /**
  * Writes everything that a cluster stores beside configs, so that each mix of builds writes rows of each table and
  * their results.
@@ -75,6 +85,8 @@ async function upgrade(
     await cluster.leader();
     await writeOthers(cluster, `beside-${node.id}`);
     if (node !== nodes.at(-1)) {
+      const versions = await memberVersions(cluster, node);
+      expect(versions[nodes.at(-1)?.id ?? '']).toBe(releaseAt(from));
       const isKnown = from >= releasedBuilds['0.2.0'].clusterVersion;
       const answers = isKnown ? [201, 201, 201] : Array(3).fill('cluster-upgrading');
       expect(await useSecondRelease(cluster, node, place, `beside-${node.id}`)).toEqual(answers);

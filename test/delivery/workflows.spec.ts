@@ -143,13 +143,4 @@ describe('a release', () => {
       /^upgrade .*image\.repository=ghcr\.io\/our-company\/config-guardian .*image\.digest=sha256:0 /,
     );
   });
-
-  it('has one version, in the package, in the chart and for the tool that counts it', () => {
-    const version = (file: string, name: string): unknown =>
-      (parse(readFileSync(file, 'utf8')) as Readonly<Record<string, unknown>>)[name];
-    const released = version('package.json', 'version');
-    expect(version(join('.github', 'release-please-manifest.json'), '.')).toBe(released);
-    expect(version(join('helm', 'config-guardian', 'Chart.yaml'), 'version')).toBe(released);
-    expect(version(join('helm', 'config-guardian', 'Chart.yaml'), 'appVersion')).toBe(released);
-  });
 });

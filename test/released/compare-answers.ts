@@ -6,6 +6,7 @@ const notKept: readonly { readonly path: RegExp; readonly members: RegExp; reado
   { path: /./, members: /^requestId$/, because: 'each request has its own' },
   { path: /./, members: /^nextCursor$/, because: 'a cursor means something to the node alone' },
   { path: /^\/problems/, members: /^items\.(title|explanation)$/, because: 'people read it' },
+  { path: /^\/v1\/requests/, members: /^(items\.)?problem$/, because: 'people read it' },
   { path: /^\/ready/, members: /^checks\.\w+\.detail$/, because: 'people read it' },
   {
     path: /\/configs\/large\/diff/,

@@ -2,7 +2,10 @@ import { patienceMs } from '../support/eventually';
 import type { Person } from './people';
 import { logIn, people } from './people';
 import type { Story } from './story';
+import type { PendingChange } from './story/change-requests';
+import { changeRequestStates } from './story/change-requests';
 import type { StoryApiKey } from './story/first-routes';
+import type { SsoCredentials } from './story/sso';
 import type { ToldWebhook } from './story/webhooks';
 
 /** A read that was answered by the release, and is put to each later build. */
@@ -31,6 +34,10 @@ export interface KeptAnswers {
   readonly answers: readonly Answered[];
   /** Of releases that have webhooks. */
   readonly webhooks?: readonly ToldWebhook[];
+  /** Releases from 0.3.0 on have the following fields. */
+  readonly secretsKeys?: string;
+  readonly pendingChanges?: readonly PendingChange[];
+  readonly sso?: SsoCredentials;
 }
 
 export type Tokens = Readonly<Record<Person, string>>;
@@ -41,7 +48,7 @@ export function* questionsAbout(story: Story, until: string): Generator<Question
   for (const as of Object.keys(people) as Person[]) {
     for (const question of askedByEverybody(story, until)) yield { ...question, as };
     // Who may read one thing may read the others, so the histories are asked for once.
-    if (as === 'admin') for (const question of askedByOne(story)) yield { ...question, as };
+    if (as === 'admin') for (const question of askedByOne(story, until)) yield { ...question, as };
   }
   for (const token of story.tokens)
     for (const question of askedByPrograms(story))
@@ -50,7 +57,7 @@ export function* questionsAbout(story: Story, until: string): Generator<Question
 }
 
 function* askedByEverybody(story: Story, until: string): Generator<Question> {
-  const { users, projects, schemas, changesets, webhooks } = story;
+  const { users, projects, schemas, changesets, webhooks, changeRequests } = story;
   const asked = function* (base: string, rests: readonly string[]): Generator<Question> {
     for (const rest of rests) yield { path: `${base}${rest}` };
   };
@@ -61,14 +68,22 @@ function* askedByEverybody(story: Story, until: string): Generator<Question> {
   for (const { id } of projects) {
     const project = `/v1/projects/${id}`;
     yield* asked(project, ['', '/permissions', '/roles', '/environments', '/instances', '/webhooks']);
+    yield* asked(project, ['/protection', '/secrets', '/group-roles']);
     yield* asked(`${project}/configs`, ['', '?include=content&limit=200']);
     yield* asked(`${project}/configs`, ['?prefix=a.&limit=1', '?q=%D0%9A%D0%B0', '?q=443']);
     yield* asked(`${project}/export`, ['', '?format=yaml']);
     yield { path: `${project}/watch`, headers: fromTheStart };
     yield* asked('', [`/v1/audit?projectId=${id}&until=${until}`, `/v1/changesets?projectId=${id}&limit=200`]);
   }
-  for (const { id, projectId } of webhooks)
-    yield* asked(`/v1/projects/${projectId}/webhooks/${id}`, ['', '/deliveries?limit=200']);
+  for (const { id, projectId, deliveryId } of webhooks) {
+    const webhook = `/v1/projects/${projectId}/webhooks/${id}`;
+    yield* asked(webhook, ['', '/deliveries?limit=200']);
+    if (deliveryId !== undefined) yield { path: `${webhook}/deliveries/${deliveryId}` };
+  }
+  const filters = ['', '&waitingFor=me', ...changeRequestStates.map((state) => `&state=${state}`)];
+  yield* asked('/v1/requests?limit=200', filters);
+  for (const id of changeRequests) yield { path: `/v1/requests/${id}` };
+  yield* asked('/v1', ['/activity?limit=200', `/people?ids=${users.join(',')}`]);
   yield* asked('/v1/changesets', ['?limit=200', ...changesets.map((id) => `/${id}`)]);
   yield* asked('/v1/configs', ['?q=443&limit=200', '?q=e&in=key&limit=200']);
   yield { path: `/v1/configs/last-changes?projectIds=${projects.map(({ id }) => id).join(',')}` };
@@ -82,7 +97,7 @@ function* askedByEverybody(story: Story, until: string): Generator<Question> {
   yield* asked('/v1', ['/audit/verify', '/cluster', '/cluster/mirror']);
 }
 
-function* askedByOne({ projects, schemas, changesets, repeats }: Story): Generator<Question> {
+function* askedByOne({ projects, schemas, changesets, activity, repeats }: Story, until: string): Generator<Question> {
   for (const { id, configs } of projects) {
     const project = `/v1/projects/${id}`;
     for (const [key, newest] of Object.entries(configs)) {
@@ -94,9 +109,13 @@ function* askedByOne({ projects, schemas, changesets, repeats }: Story): Generat
       yield { path: `${config}/validate`, body: { content: 8 } };
     }
     yield { path: `${project}/promotions`, body: { dryRun: true } };
+    yield { path: `${project}/restorations`, body: { at: until } };
+    yield { path: `/v1/compare?left=${id}@${until}&right=${id}` };
   }
+  yield { path: '/v1/replacements', body: { find: 'db.live', replace: 'db2.live' } };
   for (const { id } of schemas) yield { path: `/v1/schemas/${id}/impact`, body: { content: { type: 'null' } } };
   for (const id of changesets) yield { path: `/v1/changesets/${id}/revert`, body: { dryRun: true } };
+  for (const index of activity) yield { path: `/v1/activity/${index}/undo`, body: {} };
   yield* repeats;
 }
 

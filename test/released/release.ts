@@ -6,6 +6,8 @@ import { answerDifferences } from './compare-answers';
 import type { Answer, Answered, KeptAnswers, Tokens } from './questions';
 import { ask, logInAll } from './questions';
 import { logIn, people } from './people';
+import type { PendingChange } from './story/change-requests';
+import type { SsoCredentials } from './story/sso';
 import type { ToldWebhook } from './story/webhooks';
 
 /** The questions that are asked at the same time. */
@@ -19,8 +21,9 @@ const whenReady = (today: () => Promise<Answer>): Promise<Answer> =>
   });
 
 /** For a node that is to answer at this time as it did, or as another will. */
-export const variablesAt = (time: string): Readonly<Record<string, string>> => ({
+export const variablesAt = (time: string, secretsKeys?: string): Readonly<Record<string, string>> => ({
   ADMIN_PASSWORD: people.admin.password,
+  ...(secretsKeys !== undefined && { SECRETS_KEYS: secretsKeys }),
   NODE_OPTIONS: `--require=${join(__dirname, 'clock.cjs')}`,
   CLOCK_STARTS_AT: time,
   // A busy machine is no reason to refuse a large diff, and the questions come as fast as they are answered.
@@ -32,18 +35,24 @@ export const variablesAt = (time: string): Readonly<Record<string, string>> => (
 export class Release {
   readonly answers: readonly Answered[];
   readonly webhooks: readonly ToldWebhook[];
-  readonly #askedAt: string;
+  readonly pendingChanges: readonly PendingChange[];
+  readonly sso: SsoCredentials | undefined;
+  readonly askedAt: string;
+  readonly secretsKeys: string | undefined;
 
   constructor(readonly name: string) {
     const kept = JSON.parse(decompress(readFileSync(this.file('answers.json.br'))).toString()) as KeptAnswers;
     this.answers = kept.answers;
     this.webhooks = kept.webhooks ?? [];
-    this.#askedAt = kept.askedAt;
+    this.pendingChanges = kept.pendingChanges ?? [];
+    this.sso = kept.sso;
+    this.askedAt = kept.askedAt;
+    this.secretsKeys = kept.secretsKeys;
   }
 
   /** For a node that is to answer as the release did. */
   get variables(): Readonly<Record<string, string>> {
-    return variablesAt(this.#askedAt);
+    return variablesAt(this.askedAt, this.secretsKeys);
   }
 
   /** The newest event id that its clients hold. */
@@ -87,12 +96,13 @@ export class Release {
   }
 
   /**
-   * What a node answers that was restored from the backup. It belongs to a new cluster, which knows no earlier requests,
-   * and calls no webhooks until they have another secret.
+   * What a node answers that was restored from the backup. It belongs to a new cluster, which knows no earlier requests
+   * or deliveries, and calls no webhooks until they have another secret.
    */
   get answersOfBackup(): readonly Answered[] {
     return this.answers
       .filter(({ path, headers }) => path !== '/v1/cluster' && headers?.['idempotency-key'] === undefined)
+      .filter(({ path }) => !path.includes('/deliveries/'))
       .map((answer) => (answer.status === 200 ? { ...answer, text: textOfBackup(answer) } : answer));
   }
 }

@@ -1,6 +1,9 @@
 import { newestClusterVersion } from '../../apps/server/src/common/release';
 import type { ApiClient } from '../support/api-client';
+import { CompanyAccounts } from '../support/company-accounts';
 import { eventually } from '../support/eventually';
+import type { PendingChange } from './story/change-requests';
+import { tellChangeRequests, tellEarlierChangeRequests } from './story/change-requests';
 import { tellChangesets } from './story/changesets';
 import { tellEnvironments } from './story/environments';
 import type { StoryApiKey, ToldSchema } from './story/first-routes';
@@ -8,10 +11,14 @@ import { tellFirstRoutes } from './story/first-routes';
 import { tellImports } from './story/imports';
 import type { RepeatableRequest } from './story/repeats';
 import { tellRepeats } from './story/repeats';
+import { tellRestores } from './story/restores';
+import { tellSecrets } from './story/secrets';
+import type { SsoCredentials } from './story/sso';
+import { tellLeaver, tellSso } from './story/sso';
 import { Storyteller } from './story/storyteller';
 import { tellTokenOfOneDay, tellTokens } from './story/tokens';
 import type { ToldWebhook } from './story/webhooks';
-import { Receivers, tellUnheardWebhook, tellWebhooks } from './story/webhooks';
+import { Receivers, tellChatWebhook, tellUnheardWebhook, tellWebhooks } from './story/webhooks';
 
 /** What the questions ask about. What was deleted is in it as well: its history stays, or it is answered with 404. */
 export interface Story {
@@ -24,7 +31,14 @@ export interface Story {
   readonly tokens: readonly string[];
   readonly webhooks: readonly ToldWebhook[];
   readonly repeats: readonly RepeatableRequest[];
+  readonly changeRequests: readonly string[];
+  /** The log indexes of the newest changes of configs. */
+  readonly activity: readonly number[];
+  readonly pendingChanges: readonly PendingChange[];
+  readonly sso: SsoCredentials;
 }
+
+type StartNode = (daysAgo: number, variables: Readonly<Record<string, string>>) => Promise<string>;
 
 export interface StoryProject {
   readonly id: string;
@@ -37,40 +51,71 @@ export interface StoryProject {
  * of each kind has been deleted. `nodeAt` starts the node, or starts it again, with a clock that is so many days behind,
  * and resolves with its address: some things end only after a day.
  */
-export async function tellStory(nodeAt: (daysAgo: number) => Promise<string>): Promise<Story> {
+export async function tellStory(nodeAt: StartNode): Promise<Story> {
   const receivers = await Receivers.start();
+  const sso = await CompanyAccounts.start();
+  const tellerAt = async (daysAgo: number): Promise<Storyteller> => {
+    const url = await nodeAt(daysAgo, { ...sso.variables, OIDC_ADMIN_GROUP: 'operators' });
+    sso.serve({ url });
+    return Storyteller.on(url);
+  };
   try {
-    const before = await Storyteller.on(await nodeAt(2));
+    const before = await tellerAt(2);
     await succeedItself(before.admin);
     await before.admin.logIn();
     await untilNewestVersion(before.admin);
     const expired = await tellTokenOfOneDay(before);
     const unheard = await tellUnheardWebhook(before, receivers);
+    const earlierRequests = await tellEarlierChangeRequests(before, Date.now() - 2 * 24 * 3_600_000);
+    const leaver = await tellLeaver(sso);
 
-    const teller = await Storyteller.on(await nodeAt(0));
+    const teller = await tellerAt(0);
     const first = await tellFirstRoutes(teller);
     const together = await tellChangesets(teller, first);
     const tea = await tellEnvironments(teller, first);
     const garden = await tellImports(teller);
     const repeats = await tellRepeats(teller, first);
     const tokens = await tellTokens(teller, first, tea.project);
-    const webhooks = await tellWebhooks(teller, first, receivers, unheard);
+    const secrets = await tellSecrets(teller, first);
+    const requests = await tellChangeRequests(teller, first, earlierRequests);
+    const signedIn = await tellSso(teller, sso, leaver);
+    const restored = await tellRestores(teller, first);
+    const webhooks = [
+      ...(await tellWebhooks(teller, first, receivers, unheard)),
+      await tellChatWebhook(teller, tea.project, receivers),
+    ];
 
+    const activity = await teller.admin.ask<{ items: readonly { index: number }[] }>('GET', '/v1/activity?limit=12');
     const projects = new Set([
       ...[...first.projects, ...together.projects, tea.project, ...tea.environments, garden.project],
-      ...webhooks.map(({ projectId }) => projectId),
+      ...secrets.projects,
+      ...requests.projects,
+      ...[signedIn, restored, ...webhooks].map(({ projectId }) => projectId),
     ]);
     return {
-      users: first.users,
+      users: [...first.users, ...signedIn.users, restored.userId],
       projects: [...projects].map((id) => ({ id, configs: teller.versionsIn(id) })),
-      schemas: [...first.schemas, ...[tea.schema, ...garden.schemas].map((id) => ({ id, versions: 1 }))],
-      apiKeys: [...first.apiKeys, ...tea.apiKeys.map((apiKey) => ({ apiKey, configs: ['checkout', 'banner'] }))],
+      schemas: [
+        ...first.schemas,
+        ...[tea.schema, ...garden.schemas, restored.schemaId].map((id) => ({ id, versions: 1 })),
+      ],
+      apiKeys: [
+        ...first.apiKeys,
+        ...tea.apiKeys.map((apiKey) => ({ apiKey, configs: ['checkout', 'banner'] })),
+        ...secrets.apiKeys,
+      ],
       changesets: [...together.changesets, ...tea.changesets, ...garden.changesets],
-      tokens: [...tokens, expired],
-      ...{ webhooks, repeats },
+      tokens: [...tokens, expired, signedIn.credentials.apiTokens.developer, signedIn.credentials.apiTokens.operator],
+      webhooks,
+      repeats,
+      changeRequests: requests.requests,
+      activity: activity.items.map(({ index }) => index),
+      pendingChanges: requests.pending,
+      sso: signedIn.credentials,
     };
   } finally {
     await receivers.stop();
+    await sso.close();
   }
 }
 

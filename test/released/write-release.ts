@@ -12,6 +12,7 @@ import { ask, logInAll, questionsAbout } from './questions';
 import { variablesAt } from './release';
 import { tellStory } from './story';
 import type { Story } from './story';
+import { storySecretsKeys } from './story/secrets';
 
 /** `npm run released -- VERSION`: keeps what this build makes in `test/released/VERSION`. */
 const [version = ''] = process.argv.slice(2);
@@ -22,10 +23,14 @@ async function write(): Promise<void> {
   const directory = temporaryDirectory();
   const dataDir = join(directory.path, 'data');
   let node = await NodeProcess.on(dataDir);
-  const nodeAt = async (daysAgo: number): Promise<string> => {
+  const nodeAt = async (daysAgo: number, variables: Readonly<Record<string, string>>): Promise<string> => {
     await node.stop();
     const time = new Date(Date.now() - daysAgo * 24 * 3_600_000).toISOString();
-    node = await NodeProcess.on(dataDir, { ...variablesAt(time), WEBHOOK_ALLOWED_HOSTS: '127.0.0.1' });
+    node = await NodeProcess.on(dataDir, {
+      ...variablesAt(time, storySecretsKeys),
+      ...variables,
+      WEBHOOK_ALLOWED_HOSTS: '127.0.0.1',
+    });
     await node.start();
     return node.url;
   };
@@ -45,10 +50,12 @@ async function write(): Promise<void> {
     packDirectory(dataDir, join(target, 'data-directory.tar.br'));
     // Started again, as every later build finds the directory.
     const askedAt = new Date().toISOString();
-    node = await NodeProcess.on(dataDir, variablesAt(askedAt));
+    node = await NodeProcess.on(dataDir, variablesAt(askedAt, storySecretsKeys));
     await node.start();
     const answers = await allAnswers(node.url, story, until, tokens);
-    const kept: KeptAnswers = { askedAt, answers, webhooks: story.webhooks };
+    const { webhooks, pendingChanges, sso } = story;
+    const secretsKeys = storySecretsKeys;
+    const kept: KeptAnswers = { askedAt, answers, webhooks, secretsKeys, pendingChanges, sso };
     writeFileSync(join(target, 'answers.json.br'), compress(Buffer.from(JSON.stringify(kept))));
     copyFileSync(join('openapi', 'openapi.yaml'), join(target, 'openapi.yaml'));
     copyFileSync('.env.example', join(target, 'env.example'));

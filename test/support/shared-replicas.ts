@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { ApiClient } from './api-client';
+import { setDatabaseClock } from './database-clock';
 import { NodeProcess } from './node-process';
 import { createTestDatabase } from './postgres';
 import type { TestDatabase } from './postgres';
@@ -17,6 +18,8 @@ export class SharedReplicas {
   /** Starts all replicas at the same time, on an empty database. */
   static async start(count: number, variables: Readonly<Record<string, string>> = {}): Promise<SharedReplicas> {
     const replicas = new SharedReplicas(await createTestDatabase());
+    const startsAt = variables['CLOCK_STARTS_AT'];
+    if (startsAt !== undefined) await setDatabaseClock(replicas.database.url, startsAt);
     for (let n = 1; n <= count; n += 1) await replicas.#add(`replica-${n}`, variables);
     await Promise.all(replicas.nodes.map((node) => node.start()));
     await Promise.all(replicas.clients.map((client) => client.logIn(adminEmail, adminPassword)));

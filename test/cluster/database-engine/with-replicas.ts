@@ -1,3 +1,4 @@
+import { setDatabaseClock } from '../../support/database-clock';
 import { installedByGate } from '../../support/lacking';
 import { olderPostgres } from '../../support/older-postgres';
 import { PostgresPair } from '../../support/postgres-pair';
@@ -19,7 +20,12 @@ export async function withPair(work: (pair: PostgresPair) => Promise<void>, opti
 export const withReplicas = (
   work: (cluster: ClusterOfProcesses, pair: PostgresPair) => Promise<void>,
   options: Partial<ClusterOptions> = {},
-): Promise<void> => withPair((pair) => withCluster({ size: 3, ...options, pair }, (cluster) => work(cluster, pair)));
+): Promise<void> =>
+  withPair(async (pair) => {
+    const startsAt = options.variables?.['CLOCK_STARTS_AT'];
+    if (startsAt !== undefined) await setDatabaseClock(pair.urlOf(), startsAt);
+    await withCluster({ size: 3, ...options, pair }, (cluster) => work(cluster, pair));
+  });
 
 /** Every second run uses the PostgreSQL of the system, if there is one, because it is older than the embedded one. */
 export function binariesFor(seed: number): string | undefined {

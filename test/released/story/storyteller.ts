@@ -85,6 +85,13 @@ export class Storyteller {
     return made.id;
   }
 
+  /** For versions that the node created by itself, such as by a schedule or the rotation of a secret. */
+  async noteCurrentVersions(projectId: string): Promise<void> {
+    const path = `/v1/projects/${projectId}/configs?limit=200`;
+    const { items } = await this.admin.ask<{ items: readonly ChangedConfig[] }>('GET', path);
+    this.note(items.map(({ key, version }) => ({ projectId, key, version })));
+  }
+
   note(changed: readonly ChangedConfig[]): void {
     for (const { projectId, key, version } of changed)
       this.#versions.set(projectId, { ...this.versionsIn(projectId), [key]: version });

@@ -18,6 +18,8 @@ export interface ToldWebhook extends Made {
   readonly projectId: string;
   /** With which its messages are signed: the newest first. */
   readonly secrets: readonly string[];
+  /** A delivery whose details are recorded too. */
+  readonly deliveryId?: string;
 }
 
 /** Servers on loopback that webhooks call: one takes every message, one fails, and one wants no more. */
@@ -118,4 +120,21 @@ export async function tellWebhooks(
   await untilOnRecord(teller, told, isAllDelivered);
   await untilAttempts(teller, unheard, 3);
   return [{ ...told, secrets: [secret, ...told.secrets] }, paused, deleted, left, unheard];
+}
+
+/** A chat webhook that has delivered one message. Its URL is a credential. */
+export async function tellChatWebhook(
+  teller: Storyteller,
+  projectId: string,
+  { taking }: Receivers,
+): Promise<ToldWebhook> {
+  const webhook = await create(teller, projectId, taking, {
+    url: `${taking.url}/services/T000/B000/the-credential`,
+    format: 'slack',
+    includeEnvironments: true,
+    events: ['request.opened'],
+  });
+  await teller.change('POST', `${hooksOf(projectId)}/${webhook.id}/test`);
+  const [delivery] = await untilOnRecord(teller, webhook, ([first]) => first?.status === 'delivered');
+  return { ...webhook, deliveryId: delivery?.id };
 }

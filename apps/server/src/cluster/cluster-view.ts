@@ -1,6 +1,7 @@
 import type { LogMember } from '@config-guardian/raft-node';
 import { Injectable } from '@nestjs/common';
 import type { ReadConsistency } from '../common/http/request-context';
+import { releaseOf } from '../common/release';
 import { ConsensusNode } from '../consensus/consensus-node';
 import { ConsensusService } from '../consensus/consensus.service';
 import { KeyComparison } from '../encryption/key-comparison';
@@ -43,7 +44,9 @@ export class ClusterView {
     const row = this.consensus.state.of(clusterMembers).get(id);
     // A first member that has not announced itself yet is only known from its handshake; a replica that shares its database
     // with others from what it tells there.
-    const { raftAddress = '', apiAddress = '', version = '' } = row ?? this.directory.findSeen(id) ?? {};
+    const known = row ?? this.directory.findSeen(id);
+    const { raftAddress = '', apiAddress = '' } = known ?? {};
+    const version = known ? releaseOf(known) : '';
     const { matchIndex = null, lastContactMs = null } = progress?.find((one) => one.member === member) ?? {};
     const { status, detail, keys } = this.keys.statusOf(id);
     return {

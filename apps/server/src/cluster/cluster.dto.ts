@@ -98,7 +98,7 @@ export class MemberDto {
   })
   readonly lastContactMs: number | null;
 
-  @ApiProperty({ example: '0.1.0', description: 'The release that it runs.' })
+  @ApiProperty({ example: '0.4.0', description: 'The release that it runs.' })
   readonly version: string;
 
   @ApiProperty({ type: MemberEncryptionDto, description: 'The state of its encryption keys, checked every 2 s.' })

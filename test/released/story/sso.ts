@@ -1,0 +1,95 @@
+import { hash, randomBytes } from 'node:crypto';
+import { ApiClient } from '../../support/api-client';
+import type { CompanyAccounts } from '../../support/company-accounts';
+import { eventually } from '../../support/eventually';
+import { PlainBrowser } from '../../support/plain-browser';
+import type { Made, Storyteller } from './storyteller';
+
+interface SsoUser {
+  readonly id: string;
+  readonly authorization: string;
+  readonly apiToken: string;
+}
+
+export interface SsoCredentials {
+  /** The API token of each user, by the subject at the identity provider. */
+  readonly apiTokens: { readonly developer: string; readonly operator: string; readonly leaver: string };
+  /** Every refresh token that the identity provider has issued. */
+  readonly refreshTokens: readonly string[];
+}
+
+export interface ToldSso {
+  readonly projectId: string;
+  readonly users: readonly string[];
+  readonly credentials: SsoCredentials;
+}
+
+async function signIn(sso: CompanyAccounts, login: string, browser = new PlainBrowser()): Promise<SsoUser> {
+  await sso.signIn(browser, login);
+  const { user, accessToken } = await sso.sessionOf(browser);
+  if (!user) throw new Error(`${login} could not sign in with SSO`);
+  const authorization = `Bearer ${accessToken}`;
+  const body = { name: `CI of ${login}`, expiresInDays: 365 };
+  const created = await new ApiClient(sso.url).send<{ token: string }>('POST', `/v1/users/${user.id}/tokens`, body, {
+    authorization,
+  });
+  if (created.status !== 201) throw new Error(`${login} got no API token: ${JSON.stringify(created.body)}`);
+  return { id: user.id, authorization, apiToken: created.body.token };
+}
+
+/** Signs in two days before the rest of the story, and is then removed at the identity provider. */
+export async function tellLeaver(sso: CompanyAccounts): Promise<SsoUser> {
+  sso.provider.accounts.set('leaver', { email: 'leaver@example.com', name: 'Lee Ver', groups: ['developers'] });
+  const leaver = await signIn(sso, 'leaver');
+  sso.provider.accounts.delete('leaver');
+  return leaver;
+}
+
+/** SSO users with roles from groups: a new one, a system administrator, a linked one, and one who has left. */
+export async function tellSso(teller: Storyteller, sso: CompanyAccounts, leaver: SsoUser): Promise<ToldSso> {
+  const { admin } = teller;
+  await eventually('the node has noticed the removed user', async () => {
+    const { items } = await admin.ask<{ items: readonly unknown[] }>('GET', '/v1/audit?command=account.refuse');
+    return items.length > 0;
+  });
+
+  const { id: projectId } = await teller.project('intranet');
+  const groupRoles = `/v1/projects/${projectId}/group-roles`;
+  for (const group of ['developers', 'Büro / 営業', 'contractors'])
+    await teller.change('POST', groupRoles, { group, role: 'viewer' });
+  await teller.change('PATCH', `${groupRoles}?group=developers`, { role: 'editor' });
+  await teller.change('DELETE', `${groupRoles}?group=contractors`);
+
+  const { accounts } = sso.provider;
+  accounts.set('developer', { email: 'dev@example.com', name: 'Dev 🛠', groups: ['developers', 'Büro / 営業'] });
+  accounts.set('operator', { email: 'operator@example.com', groups: ['operators'] });
+  accounts.set('linked', { email: 'linked@example.com', email_verified: true, groups: ['Büro / 営業'] });
+  const developer = await signIn(sso, 'developer');
+  const operator = await signIn(sso, 'operator');
+
+  const password = 'a password from before SSO';
+  const linked = await admin.ask<Made>('POST', '/v1/users', { email: 'linked@example.com', password });
+  const browser = new PlainBrowser();
+  await sso.signIn(browser, 'linked');
+  const link = await sso.link(browser, password);
+  if (!link.ok) throw new Error(`the account was not linked: ${await link.text()}`);
+
+  // One `cg login` has finished, and another has been allowed but not collected.
+  const allowLogin = async (machine: string): Promise<string> => {
+    const secret = randomBytes(32).toString('base64url');
+    const code = hash('sha256', secret, 'hex').slice(0, 15);
+    await teller.change('POST', '/v1/auth/grants', { code, machine }, { authorization: developer.authorization });
+    return secret;
+  };
+  await admin.ask('POST', '/v1/auth/exchange', { secret: await allowLogin('laptop') });
+  await allowLogin('desktop');
+
+  return {
+    projectId,
+    users: [developer, operator, leaver, linked].map(({ id }) => id),
+    credentials: {
+      apiTokens: { developer: developer.apiToken, operator: operator.apiToken, leaver: leaver.apiToken },
+      refreshTokens: sso.provider.refreshTokens,
+    },
+  };
+}

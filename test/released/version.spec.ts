@@ -1,0 +1,54 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parse } from 'yaml';
+import { release, releaseOf } from '../../apps/server/src/common/release';
+import { releasedBuilds } from '../cluster/builds/released-build';
+import { releaseNames } from './release-names';
+
+const root = join(__dirname, '..', '..');
+const textOf = (path: string): string => readFileSync(join(root, path), 'utf8');
+const fieldsOf = <Fields = Readonly<Record<string, unknown>>>(path: string): Fields => parse(textOf(path)) as Fields;
+const filesIn = (folder: string): readonly string[] =>
+  readdirSync(join(root, folder)).map((name) => `${folder}/${name}`);
+
+const packages = [...filesIn('apps'), ...filesIn('libs')]
+  .flatMap(filesIn)
+  .filter((path) => path.endsWith('/package.json') && 'version' in fieldsOf(path));
+const imageTag = /image: config-guardian:(.*)/g;
+const examples = filesIn('helm/examples').filter((path) => textOf(path).match(imageTag));
+const chart = 'helm/config-guardian/Chart.yaml';
+
+describe('the version of this build', () => {
+  it.each(['package.json', ...packages, chart])('is the version in %s', (path) => {
+    expect(fieldsOf(path)['version']).toBe(release);
+  });
+
+  it('is the tag of the image in the chart and in the examples', () => {
+    expect(fieldsOf(chart)['appVersion']).toBe(release);
+    const tags = examples.flatMap((path) => Array.from(textOf(path).matchAll(imageTag), ([, tag]) => tag));
+    expect(new Set(tags)).toEqual(new Set([`${release} # x-release-please-version`]));
+  });
+
+  it('is newer than every recorded release, so that two different builds never report the same version', () => {
+    expect(releaseNames.filter((name) => name.localeCompare(release, 'en', { numeric: true }) >= 0)).toEqual([]);
+  });
+});
+
+describe('the release tool', () => {
+  it('counts from the newest recorded release, or from this one while it is being released', () => {
+    expect([releaseNames.at(-1), release]).toContain(fieldsOf('.github/release-please-manifest.json')['.']);
+  });
+
+  it('updates every file that holds the version', () => {
+    type Config = { packages: { '.': { 'extra-files': readonly (string | { path: string })[] } } };
+    const files = fieldsOf<Config>('.github/release-please-config.json').packages['.']['extra-files'];
+    expect(new Set(files.map((file) => (typeof file === 'string' ? file : file.path)))).toEqual(
+      new Set(['apps/server/src/common/release.ts', chart, ...packages, ...examples]),
+    );
+  });
+});
+
+it.each(Object.entries(releasedBuilds))('a node of release %s is shown with that version', (name, build) => {
+  const reported = fieldsOf<{ info: { version: string } }>(`test/released/${name}/openapi.yaml`).info.version;
+  expect(releaseOf({ version: reported, clusterVersion: build.clusterVersion })).toBe(name);
+});
