@@ -26699,7 +26699,7 @@ components:
         combines:
           type: integer
           example: 12000
-          description: Set if the config has too many overrides to list (more than 10,000, or more than fit into MAX_RESPONSE_BYTES). This entry then covers the whole content, and the field counts the overrides in it.
+          description: Set if the config has too many overrides to list (more than fit into MAX_RESPONSE_BYTES). This entry then covers the whole content, and the field counts the overrides in it.
         key:
           type: string
           pattern: ^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$
@@ -26770,7 +26770,7 @@ components:
         combines:
           type: integer
           example: 12000
-          description: Set if the config has too many overrides to list (more than 10,000, or more than fit into MAX_RESPONSE_BYTES). This entry then covers the whole content, and the field counts the overrides in it.
+          description: Set if the config has too many overrides to list (more than fit into MAX_RESPONSE_BYTES). This entry then covers the whole content, and the field counts the overrides in it.
       required:
         - pointer
     PageOfChangesetDto:
@@ -29566,7 +29566,7 @@ components:
         ownValuesCombined:
           type: integer
           example: 12000
-          description: 'Set if there are too many overrides to list (more than 10,000, or more than fit into MAX_RESPONSE_BYTES): their number. `ownValues` is then `[""]`, the whole content.'
+          description: 'Set if there are too many overrides to list (more than fit into MAX_RESPONSE_BYTES): their number. `ownValues` is then `[""]`, the whole content.'
       required:
         - version
         - schema

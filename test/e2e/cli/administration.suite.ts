@@ -205,7 +205,9 @@ it('webhook: an address is told of the events that it wants, signed with the new
     expect(await shell.cg('webhook', 'list', ...own)).toMatchObject({ out: '', err: like(/has no webhooks/) });
     const unknown = await shell.cg('webhook', 'create', receiver.url, '--events', 'none', ...own);
     expect(unknown).toMatchObject({ code: 2, out: '', err: like(/config\.changed/) });
-    await cg('webhook', 'create', receiver.url, '--events', 'config.changed', '--description', 'restarts', ...own);
+    const options = ['--events', 'config.changed', '--description', 'restarts', ...own];
+    const created = await shell.cg('webhook', 'create', receiver.url, ...options);
+    expect(created).toMatchObject({ code: 0, err: like(/will be notified of changes/) });
     expect(await cg('webhook', 'list', ...own)).toMatch(/hook +config\.changed +on +/);
     const secret = await cg('webhook', 'new-secret', receiver.url, ...own);
     await world.aConfig(project, await world.aSchema(), 'web', { port: 7 });

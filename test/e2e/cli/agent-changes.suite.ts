@@ -119,6 +119,13 @@ describeUnless(withoutProc ?? withoutTools('bash', 'prlimit'), 'what a config ch
     await eventually('a changed file restarts it', () => cg.out === 'started 1\nstarted 1\n');
   });
 
+  it('with --listen, a change of a nested field restarts the service, which may have read it from the port', async () => {
+    const cg = start('agent', '--restart', '--listen', 'unix:agent.sock', ...service);
+    await cg.prints('started 1');
+    await applied(await at.update('app', { VALUE: 1, limits: { burst: 5 } }));
+    await eventually('it has restarted', () => cg.out === 'started 1\nstarted 1\n');
+  });
+
   it('an inotify watch on a file of --write-dir sees every change', async () => {
     await start('agent', '--write-dir', 'etc').prints('Wrote');
     await applied(await at.update('app', 1));

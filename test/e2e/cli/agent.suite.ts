@@ -130,7 +130,7 @@ describe('cg agent', () => {
     const away = ['agent', '--once', '--url', `http://127.0.0.1:${port}`, '--wait', '1s'];
     expect(await shell.cg(...away, '--write', 'app=new.json')).toMatchObject({
       code: 2,
-      err: like(/No node (told|has told) the configs[^]*no files from before/),
+      err: like(/No node returned the configs within 1 s, and there are no files from before/),
     });
     const elsewhere = await shell.cg('agent', '--once', '--api-key-file', 'no-key', '--write', 'app=new.json');
     expect(elsewhere).toMatchObject({ code: 2, err: like(/no-key, cannot be read: no such file or directory\.\n$/) });

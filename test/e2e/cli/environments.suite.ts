@@ -49,6 +49,14 @@ describe('environments', () => {
     expect(await shell.cg('promote', 'prod')).toMatchObject({ code: 2, err: like(/It has production/) });
   });
 
+  it('a change request for a promotion with a body of more than 64 KiB is opened', async () => {
+    await make('app', { port: 1 });
+    const created = await world.asAdmin('post', `/v1/projects/${project.id}/environments`).send({ name: 'production' });
+    const promotion = { projectId: created.body.id, keys: Array(12_000).fill('app') };
+    const { status, body } = await world.asAdmin('post', '/v1/requests').send({ title: 'Promote', promotion });
+    expect({ status, body }).toMatchObject({ status: 201, body: { items: [{ key: 'app' }] } });
+  });
+
   it('promote --from: brings what another environment has tried, and not what came later', async () => {
     await make('app', { port: 1 });
     for (const name of ['staging', 'production']) await shell.cg('env', 'create', name);

@@ -48,6 +48,17 @@ describe('security events', () => {
     ]);
   });
 
+  it('do not report lifting the protection of an unprotected project', async () => {
+    await create({ url: receiver.url, events });
+    const lift = () => world.asAdmin('delete', `/v1/projects/${shop.id}/protection`).expect(204);
+    await lift();
+    await changeProtectionAndSecret();
+    await lift();
+    await world.asAdmin('put', `/v1/projects/${shop.id}/protection`).send({ approvals: 3 }).expect(200);
+    await receiver.until('the last protection', ({ body }) => body.includes('"approvals":3'));
+    expect(receiver.received.map(({ event }) => event.type)).toEqual([...events, 'protection.changed']);
+  });
+
   it('are sentences in a chat', async () => {
     await create({ url: receiver.url, events, format: 'slack' });
     await changeProtectionAndSecret();

@@ -145,7 +145,8 @@ class Agent {
     const hasNews = this.#hasNews;
     this.#hasNews = false;
     const result = await this.#files.write(this.#projects);
-    if (result.hasChanged) this.#service?.filesChanged();
+    // The service may have read any field from the agent's port when it started.
+    if (result.hasChanged || (hasNews && this.settings.port)) this.#service?.markOutdated();
     if (result.hasChanged || (hasNews && this.settings.restart && this.#service?.isOutdated())) this.#reloads.due();
     if (result.problems.length === 0 && !result.isKept) {
       this.#written = [...this.#written, { positions, reload: this.#reloads.newest }];

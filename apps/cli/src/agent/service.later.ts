@@ -20,7 +20,8 @@ interface Instance {
   readonly variables: ServiceVariables['variables'];
   readonly startedAt: number;
   readonly exitCode: Promise<number>;
-  hasStaleFiles: boolean;
+  /** Whether a file, or a config served by the agent's port, has changed since it started. */
+  hasStaleValues: boolean;
   /** Set once a restart has begun to stop it, so its exit does not end the agent. */
   isReplaced: boolean;
   /** Whether one of its processes needed SIGKILL. */
@@ -58,16 +59,16 @@ export class Service implements Action {
     return this.#instance !== undefined && this.#instance.startedAt > moment;
   }
 
-  filesChanged(): void {
-    if (this.#instance) this.#instance.hasStaleFiles = true;
+  markOutdated(): void {
+    if (this.#instance) this.#instance.hasStaleValues = true;
   }
 
-  /** Whether the service was started with other files or variables than the current ones. */
+  /** Whether the service was started with other values than the current ones. */
   isOutdated(): boolean {
     if (!this.#instance) return false;
     const { variables, withNul } = this.variables();
-    const { hasStaleFiles, isReplaced, variables: running } = this.#instance;
-    return hasStaleFiles || isReplaced || withNul.length > 0 || !isDeepStrictEqual(variables, running);
+    const { hasStaleValues, isReplaced, variables: running } = this.#instance;
+    return hasStaleValues || isReplaced || withNul.length > 0 || !isDeepStrictEqual(variables, running);
   }
 
   start(variables = this.variables().variables): void {
@@ -79,7 +80,7 @@ export class Service implements Action {
       variables,
       exitCode,
       startedAt: performance.now(),
-      hasStaleFiles: false,
+      hasStaleValues: false,
       isReplaced: false,
       wasKilled: false,
     };
@@ -95,7 +96,7 @@ export class Service implements Action {
     if (!instance.isReplaced) instance.tree.forward(signal);
     if (!isStopSignal(signal) || this.#stopSignal) return;
     this.#stopSignal = signal;
-    this.log.info(`${signal}: waits until ${this.#name} has ended.`);
+    this.log.info(`${signal}: waiting for ${this.#name} to exit.`);
     // By default, the service manager decides how long a graceful shutdown may take.
     if (this.stopTimeoutMs !== undefined || instance.isReplaced) void this.#stop(instance);
     void this.#finish(instance);
@@ -116,7 +117,7 @@ export class Service implements Action {
     if (this.#isEnding) return `${this.#name} has ended.`;
     const latest = this.variables();
     this.start((this.#problemWith(latest) === undefined ? latest : checked).variables);
-    return `Started ${this.#name} anew.`;
+    return `Restarted ${this.#name}.`;
   }
 
   #problemWith({ variables, withNul }: ServiceVariables): string | undefined {

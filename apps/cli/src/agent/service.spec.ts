@@ -26,10 +26,11 @@ describe('the service of an agent', () => {
     await eventually('it has started', () => lines() === '80\n');
     expect(await service.run()).toContain('needs no restart');
     port = '81';
-    expect(await service.run()).toBe('Started sh anew.');
+    expect(await service.run()).toBe('Restarted sh.');
     await eventually('it has started anew', () => lines() === '80\n81\n');
     expect(logged).toContain('warning: sh did not exit within 0.1 s. Sending SIGKILL to its processes.');
     service.passOn('SIGTERM');
+    expect(logged).toContain('SIGTERM: waiting for sh to exit.');
     expect(await service.run()).toBe('sh has ended.');
     expect(await service.ended).toBe(137);
     expect(lines()).toBe('80\n81\n');
@@ -43,7 +44,7 @@ describe('the service of an agent', () => {
     text = 'x'.repeat(200_000);
     await expect(service.run()).rejects.toThrow('All variables together are more than');
     text = 'shorter';
-    expect(await service.run()).toBe('Started sleep anew.');
+    expect(await service.run()).toBe('Restarted sleep.');
     service.passOn('SIGTERM');
     expect(await service.ended).toBe(0);
   });

@@ -15,7 +15,7 @@ export async function writeOnce(settings: AgentSettings): Promise<number> {
   const isReloaded = settings.signals.length + settings.commands.length > 0;
   const files = new FileUpkeep(settings, isReloaded, log);
   if (!(await projects.connect(AbortSignal.timeout(settings.waitMs)))) {
-    const late = `No node has told the configs within ${seconds(settings.waitMs)}`;
+    const late = `No node returned the configs within ${seconds(settings.waitMs)}`;
     log.warn(files.areThere ? `${late}: the files stay as they are.` : `${late}, and there are no files from before.`);
     return files.areThere ? 0 : exitCodes.failed;
   }

@@ -1,10 +1,9 @@
 import type { Command } from 'commander';
-import type { Change, JsonValue } from '@config-guardian/values';
+import type { Change } from '@config-guardian/values';
 import type { InputError } from '../api/refusal';
 import { Refusal } from '../api/refusal';
 import type { Context } from '../command-line/command';
 import { aCommand, running } from '../command-line/command';
-import { shortText, shortTexts } from '../command-line/output';
 import { shellWord } from '../command-line/shell-word';
 import { stop } from '../command-line/stopped';
 import { hangingIndent } from '../command-line/terminal-text';
@@ -19,6 +18,8 @@ import type { Agreement } from '../requests/agreement-options';
 import { takesAgreement } from '../requests/agreement-options';
 import { approvalIn, changeOrRequest, isOfApproval } from '../requests/leave-request';
 import { waysToPut } from '../secrets/missing-secrets';
+import type { Override } from './describe-overrides';
+import { describeEnded, describeKept } from './describe-overrides';
 import { parentOf } from './environments.command';
 import { environmentsOf } from './sibling-environments';
 
@@ -34,13 +35,6 @@ interface Item extends SchemaChange {
   /** Only in a dry run. */
   readonly changes?: readonly Change[];
   readonly errors?: readonly InputError[];
-}
-
-interface Override {
-  readonly key: string;
-  readonly pointer: string;
-  readonly value?: JsonValue;
-  readonly parentValue?: JsonValue;
 }
 
 interface Promotion {
@@ -82,10 +76,8 @@ export const promoteCommand = (): Command =>
         if (!promotion) return;
         const items = promotion.changesets.flatMap((changeset) => changeset.items);
         out.object(promotion, items.flatMap(describeItem));
-        for (const { key, pointer, value, parentValue } of promotion.kept)
-          out.tell(`${name} keeps its own ${key}${pointer} ${shortTexts(value, parentValue).join(', not ')}.`);
-        for (const { key, pointer, value } of promotion.ended)
-          out.tell(`${key}${pointer} ${shortText(value)} is the value of the project again.`);
+        for (const override of promotion.kept) out.tell(describeKept(name, override));
+        for (const override of promotion.ended) out.tell(describeEnded(override));
         const errors = items.flatMap((item) =>
           (item.errors ?? []).flatMap((error) =>
             isOfApproval(error) ? [] : `${error.pointer ?? item.key} ${error.message}`,

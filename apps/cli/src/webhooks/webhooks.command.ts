@@ -74,7 +74,7 @@ const createCommand = (): Command =>
           const body = { url, events, format, includeEnvironments, description };
           const created = await api.change<WithSecret>('POST', pathOf(project), body);
           await showSecret(out, created, target);
-          out.tell(`${webhookLabel(created)} is told of the changes of ${project.name}.`);
+          out.tell(`${webhookLabel(created)} will be notified of changes in ${project.name}.`);
         },
       ),
     );
@@ -130,7 +130,7 @@ const restoreCommand = (): Command =>
         const { id } = await findDeleted(api, given, deletedWebhooks(project));
         const restored = await api.change<Webhook>('POST', `${pathOf(project)}/${id}/restore`);
         out.object(restored, '');
-        out.tell(`${webhookLabel(restored)} is told of the changes of ${project.name} again.`);
+        out.tell(`${webhookLabel(restored)} will be notified of changes in ${project.name} again.`);
       }),
     );
 

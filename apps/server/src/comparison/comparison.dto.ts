@@ -65,7 +65,7 @@ export class ComparedSideDto {
     type: 'integer',
     example: 12_000,
     description:
-      'Set if there are too many overrides to list (more than 10,000, or more than fit into MAX_RESPONSE_BYTES): their number. `ownValues` is then `[""]`, the whole content.',
+      'Set if there are too many overrides to list (more than fit into MAX_RESPONSE_BYTES): their number. `ownValues` is then `[""]`, the whole content.',
   })
   readonly ownValuesCombined?: number;
 }

@@ -12,8 +12,9 @@ export class OverrideReport {
   constructor(private readonly budget: ResponseBudget) {}
 
   add(key: string, kept: readonly OverrideText[], ended: readonly OverrideText[]): void {
-    this.kept.push(...this.#fit(key, kept));
-    this.ended.push(...this.#fit(key, ended));
+    // A list can have more entries than a call can have arguments.
+    for (const override of this.#fit(key, kept)) this.kept.push(override);
+    for (const override of this.#fit(key, ended)) this.ended.push(override);
   }
 
   /** Leaves out the values first, then the pointers. Every config with overrides gets at least one entry. */

@@ -110,7 +110,7 @@ export class OverrideDto {
     type: 'integer',
     example: 12_000,
     description:
-      'Set if the config has too many overrides to list (more than 10,000, or more than fit into MAX_RESPONSE_BYTES). This entry then covers the whole content, and the field counts the overrides in it.',
+      'Set if the config has too many overrides to list (more than fit into MAX_RESPONSE_BYTES). This entry then covers the whole content, and the field counts the overrides in it.',
   })
   readonly combines?: number;
 }

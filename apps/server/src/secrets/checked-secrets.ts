@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { isDeepStrictEqual } from 'node:util';
 import { JsonText } from '@config-guardian/values';
 import type { InputError } from '../common/problems/rejected';
 import { describeErrors, reject, Rejected } from '../common/problems/rejected';
@@ -52,7 +53,14 @@ export class CheckedSecrets {
     const secrets = secretsAt(content, checked.errors);
     const errors: ValidationError[] = [];
     for (const error of this.#missingSecrets(projectId, content)) if (errors.push(error) > mostErrors) break;
-    errors.push(...checked.errors.filter(({ pointer }) => !secrets.has(pointer)));
+    // A shortened pointer can stand for other values too. Their errors stay the same with another placeholder.
+    const isAmbiguous = ({ pointer }: ValidationError): boolean => secrets.has(pointer) && pointer.endsWith('…');
+    const repeated = checked.errors.some(isAmbiguous)
+      ? (await validate(new JsonText(withValues(content, () => 'secret')))).errors
+      : [];
+    const isOfOtherValue = (error: ValidationError): boolean =>
+      !secrets.has(error.pointer) || (isAmbiguous(error) && repeated.some((one) => isDeepStrictEqual(one, error)));
+    errors.push(...checked.errors.filter(isOfOtherValue));
     return { valid: errors.length === 0, errors };
   }
 

@@ -56,12 +56,17 @@ const changedConfigs = `
     AND ($4 OR b.version IS NULL OR b.schema_id <> r.schema_id OR b.content IS DISTINCT FROM r.content)
   GROUP BY r.mod_index ORDER BY r.mod_index LIMIT ${mostEntries}`;
 
-/** The first value of a secret is not a rotation. */
+/** The first value of a secret is not a rotation, and lifting a protection is an event only if one was set. */
 const audited = `
   SELECT index, at, actor_id, split_part(command, '@', 1) AS command, subject_id, summary, version_after
-  FROM audit_records WHERE project_id = $1 AND index > $2 AND index <= $3
+  FROM audit_records a WHERE project_id = $1 AND index > $2 AND index <= $3
     AND outcome = 'applied' AND split_part(command, '@', 1) = ANY ($4)
     AND (subject_type <> 'secret' OR version_before IS NOT NULL)
+    AND (command NOT LIKE 'protection.lift@%' OR (
+      SELECT b.command FROM audit_records b
+      WHERE b.project_id = a.project_id AND b.index < a.index AND b.outcome = 'applied' AND b.command LIKE 'protection.%'
+      ORDER BY b.index DESC LIMIT 1
+    ) LIKE 'protection.set@%')
   ORDER BY index LIMIT ${mostEntries}`;
 
 /** With what a request would change as long as it is not published. */

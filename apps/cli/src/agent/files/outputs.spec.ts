@@ -110,6 +110,17 @@ describe('a written file', () => {
     ]);
   });
 
+  it('does not report a config that cannot be decrypted as nonexistent, until it is deleted', async () => {
+    const [file, none] = [aFile('app.json'), having({})];
+    const unavailable = { ...none, status: { ...none.status, unavailable: ['app'] } };
+    expect(await file.write(unavailable)).toBe('missing');
+    writeFileSync(join(folder, 'app.json'), 'earlier');
+    expect(await file.write(unavailable)).toBe('same');
+    expect(logged).toEqual([]);
+    await file.write(none);
+    expect(logged).toEqual([expect.stringContaining('There is no config app any more')]);
+  });
+
   it('stays while the nodes may know only older values than an earlier agent', async () => {
     writeFileSync(join(folder, 'app.json'), 'newer');
     const file = aFile('app.json');

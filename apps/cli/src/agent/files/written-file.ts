@@ -49,7 +49,7 @@ export class WrittenFile implements Output {
     const version = versionOf(key, values);
     const text = await textFor(this.file, values);
     const held = await unlessMissing(path, readFile(path, 'utf8'));
-    if (text === undefined) return this.#leave(held !== undefined);
+    if (text === undefined) return this.#leave(held !== undefined, values);
     this.#isMissing = false;
     if (held !== undefined && held !== text && !this.#isOwn && mayBeNewer((await stat(path)).mtimeMs, values))
       return 'kept';
@@ -68,15 +68,17 @@ export class WrittenFile implements Output {
     return 'changed';
   }
 
-  #leave(isThere: boolean): Written {
+  #leave(isThere: boolean, { status }: AgentValues): Written {
     const { key, path } = this.file;
-    if (!this.#isMissing)
+    // The client has already warned of a config that exists but cannot be served.
+    const isUnavailable = status.unavailable?.includes(key) ?? false;
+    if (!this.#isMissing && !isUnavailable)
       this.log.warn(
         isThere
           ? `There is no config ${key} any more: ${path} stays as it is.`
           : `There is no config ${key} yet: ${path} is written as soon as somebody makes it.`,
       );
-    this.#isMissing = true;
+    this.#isMissing = !isUnavailable;
     return isThere ? 'same' : 'missing';
   }
 }

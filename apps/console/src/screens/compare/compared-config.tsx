@@ -6,6 +6,7 @@ import type { Project } from '../../shell/family';
 import { placeWithEntries, shortenSides } from '../../ui/change-list';
 import { environmentOf } from '../../ui/environment';
 import { TextLink } from '../../ui/links';
+import { unlistedOverrides } from '../../ui/unlisted-overrides';
 import { Written } from '../../ui/written-text';
 import type { SideBySide } from './compared-values';
 import { isOwn, valuesOf } from './compared-values';
@@ -97,10 +98,11 @@ export const ComparedConfig = memo(({ config, left, right, hasOwn, isChosen, onC
 function Side({ side, hasOwn }: { side: Compared['left']; hasOwn: boolean }) {
   if (!side) return <span className="missing">not there</span>;
   const own = hasOwn ? (side.ownValues?.length ?? 0) : 0;
+  const combined = side.ownValuesCombined;
   return (
     <>
       <span className="why">version {side.version}</span> {hasOwn && side.isOlder && <span className="tag">older</span>}{' '}
-      {own > 0 && <span className="tag">{own} of its own</span>}
+      {own > 0 && <span className="tag">{combined ? unlistedOverrides(combined) : `${own} of its own`}</span>}
     </>
   );
 }

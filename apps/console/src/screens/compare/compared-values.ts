@@ -32,9 +32,13 @@ export function valuesOf({ changes }: Pick<Compared, 'changes'>): readonly SideB
 
 type Side = Compared['left'];
 
-/** Whether a value belongs to this place alone: a promotion neither takes it along nor changes it. */
+/**
+ * Whether a value is known to belong to this place alone: a promotion neither takes it along nor changes it. Combined
+ * overrides do not say which values they are.
+ */
 export const isOwn = (side: Side, pointer: string): boolean =>
-  side?.ownValues?.some((own) => `${pointer}/`.startsWith(`${own}/`)) ?? false;
+  side?.ownValuesCombined === undefined &&
+  (side?.ownValues?.some((own) => `${pointer}/`.startsWith(`${own}/`)) ?? false);
 
 /** Whether a promotion from left to right would bring anything. */
 export function canArrive({ left, right, changes }: Compared): boolean {

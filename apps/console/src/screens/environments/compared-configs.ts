@@ -16,6 +16,8 @@ export interface ConfigThere {
   /** The project has a newer version than the one that this came from. */
   readonly isOlder: boolean;
   readonly own: readonly OwnValue[];
+  /** The number of overrides, if there are too many to list in `own`. */
+  readonly combined: number | undefined;
 }
 
 export interface ComparedConfig {
@@ -57,6 +59,7 @@ function toThere(compared: Compared | undefined): ConfigThere | null {
   return {
     ...{ version: right.version, differs, isOlder: right.isOlder === true },
     own: differs ? pointers.map((pointer) => ({ pointer, text: textAt(pointer) })) : [],
+    combined: right.ownValuesCombined,
   };
 }
 

@@ -8,6 +8,7 @@ import { Brief } from '../../ui/brief';
 import { placeOf } from '../../ui/change-list';
 import { EnvironmentBadge, environmentOf } from '../../ui/environment';
 import { TextLink } from '../../ui/links';
+import { unlistedOverrides } from '../../ui/unlisted-overrides';
 import { More } from '../../ui/more';
 import { withMarks, Written } from '../../ui/written-text';
 import type { ComparedConfig, ConfigThere, OwnValue } from './compared-configs';
@@ -103,7 +104,7 @@ interface CellProps {
 
 function Cell({ projectId, configKey: key, there }: CellProps) {
   if (!there) return <span className="missing">not there</span>;
-  const { version, differs, isOlder, own } = there;
+  const { version, differs, isOlder, own, combined } = there;
   return (
     <>
       <TextLink
@@ -116,7 +117,8 @@ function Cell({ projectId, configKey: key, there }: CellProps) {
       </TextLink>{' '}
       {!differs && <span className="mark">the same</span>}
       {differs && isOlder && <span className="tag">older</span>}
-      {own.length > 0 && <OwnValues own={own} />}
+      {own.length > 0 &&
+        (combined ? <span className="aside">{unlistedOverrides(combined)}</span> : <OwnValues own={own} />)}
     </>
   );
 }

@@ -17,6 +17,7 @@ import { environmentOf } from '../../ui/environment';
 import { NoteInput } from '../../ui/note-input';
 import { tellDone } from '../../ui/notices';
 import { Trouble } from '../../ui/trouble';
+import { unlistedOverrides } from '../../ui/unlisted-overrides';
 import { Written } from '../../ui/written-text';
 import { requestedUndo } from '../changes/requested-undo';
 import { DeletionsAmong } from './deletions-among';
@@ -188,10 +189,11 @@ export function PromoteDialog({ family, targets, keys, source: given, onPromoted
           <div>
             <b>Stays as it is in {target?.environment}</b>
             <ul className="changes">
-              {kept.slice(0, atOnce).map(({ key, pointer, value }) => (
+              {kept.slice(0, atOnce).map(({ key, pointer, value, combines, isCut }) => (
                 <li key={key + pointer}>
                   <Written isCode>{placeOf(`/${key}${pointer}`)}</Written>{' '}
-                  {value && <Written isCode>{shorten(sayingSecrets(value.text), 200)}</Written>}
+                  {combines ? unlistedOverrides(combines) : isCut && '(values omitted)'}
+                  {value && !combines && <Written isCode>{shorten(sayingSecrets(value.text), 200)}</Written>}
                 </li>
               ))}
               {kept.length > atOnce && <li>and {kept.length - atOnce} more</li>}

@@ -12,6 +12,7 @@ type BodyMember =
   /** The canonical text of any value. */
   | { readonly kind: 'content'; readonly name: string; readonly text: string }
   | { readonly kind: 'list'; readonly name: string; readonly parts: readonly ListPart[] }
+  | { readonly kind: 'object'; readonly name: string; readonly members: readonly BodyMember[] }
   | { readonly kind: 'value'; readonly name: string; readonly text: string };
 
 /** Some items of a list as JSON text, without their contents. */
@@ -25,23 +26,31 @@ export interface ReadBodyRequest extends ParseLimits {
   readonly bytes: Uint8Array;
 }
 
+/** The one field of a body that is itself a body, with long lists: the promotion of a change request. */
+export const nestedBody = 'promotion';
+
 const partCharacters = 32 * 1024;
 /** No route takes as many. */
 const mostMembers = 1_000;
-/** No route takes a longer object or list than this, except for contents and the lists of a body. */
+/** No route takes a longer object or list than this, except for contents, `nestedBody` and the lists of a body. */
 const longestContainer = 4 * 1024;
 
 /** Null if the body is no object. Rejects one with more members than any route takes. */
 export function partsOf(body: JsonValue): BodyParts {
-  if (!isJsonObject(body)) return null;
+  return isJsonObject(body) ? membersOf(body, '') : null;
+}
+
+function membersOf(body: JsonObject, pointer: string): readonly BodyMember[] {
   const members = Object.entries(body);
   if (members.length > mostMembers) {
     const message = `has ${members.length} members, and no request takes more than ${mostMembers}`;
-    throw new Rejected('validation-failed', { errors: [{ pointer: '', message }] });
+    throw new Rejected('validation-failed', { errors: [{ pointer, message }] });
   }
   return members.map(([name, value]): BodyMember => {
     if (name === 'content') return { kind: 'content', name, text: jsonText(value) };
     if (isJsonArray(value)) return { kind: 'list', name, parts: [...listParts(value)] };
+    if (pointer === '' && name === nestedBody && isJsonObject(value))
+      return { kind: 'object', name, members: membersOf(value, `/${name}`) };
     return { kind: 'value', name, text: jsonText(short(value)) };
   });
 }

@@ -35,6 +35,17 @@ describe('a long body', () => {
     );
   });
 
+  it('keeps the long lists of a promotion in a change request, up to the limit for lists', async () => {
+    const keys = Array.from({ length: 5_000 }, (_, n) => `service.number-${n}`);
+    const expected = keys.map((key) => ({ key, baseVersion: 1, previousVersion: null }));
+    const body = { title: 'Promote', promotion: { projectId: 'p1', keys, expected } };
+    expect(await read(JSON.stringify(body))).toEqual(body);
+    await expect(read(JSON.stringify({ promotion: { keys: Array(100_001).fill('a') } }))).rejects.toMatchObject({
+      code: 'payload-too-large',
+      detail: { errors: [{ pointer: '/promotion/keys' }] },
+    });
+  });
+
   it('keeps numbers of contents as they are written, and has plain ones elsewhere', async () => {
     const found = await read('{"expectedVersion": 3.0, "content": {"b": 1.50, "1": 9223372036854775807}}');
     expect(jsonText(found)).toBe('{"expectedVersion":3,"content":{"1":9223372036854775807,"b":1.50}}');

@@ -44,6 +44,7 @@ async function bodyOf(parts: BodyParts): Promise<unknown> {
   for (const member of parts) {
     if (member.kind === 'content') setMember(body, member.name, new JsonText(member.text));
     else if (member.kind === 'value') setMember(body, member.name, JSON.parse(member.text));
+    else if (member.kind === 'object') setMember(body, member.name, await bodyOf(member.members));
     else {
       const items: unknown[] = [];
       for (const part of member.parts) {

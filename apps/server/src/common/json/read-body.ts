@@ -6,6 +6,7 @@ import type { JsonValue } from '@config-guardian/values';
 import { isJsonArray, isJsonObject } from '@config-guardian/values';
 import { appendShortened } from './shortened-pointers';
 import type { ReadBodyRequest } from './body-parts';
+import { nestedBody } from './body-parts';
 
 const utf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: false });
 
@@ -20,12 +21,13 @@ export function readBody({ bytes, ...limits }: ReadBodyRequest): JsonValue {
 }
 
 /** Counts before anything looks at the items. */
-function requireShortLists(body: JsonValue): void {
+function requireShortLists(body: JsonValue, pointer = ''): void {
   if (!isJsonObject(body)) return;
   for (const [name, value] of Object.entries(body)) {
+    if (pointer === '' && name === nestedBody) requireShortLists(value, `/${name}`);
     if (name === 'content' || !isJsonArray(value) || value.length <= maxListItems) continue;
     const message = `has ${value.length} items, and no list in a request may have more than ${maxListItems}`;
-    throw new Rejected('payload-too-large', { errors: [{ pointer: appendShortened('', name), message }] });
+    throw new Rejected('payload-too-large', { errors: [{ pointer: appendShortened(pointer, name), message }] });
   }
 }
 

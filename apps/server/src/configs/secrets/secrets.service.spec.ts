@@ -36,6 +36,7 @@ async function aProject(schema: JsonValue) {
     ...{ machine, schemaId },
     put: (value: string) => secrets.put(place, { value }, aContext()),
     create: (key: string, content: JsonValue) => configs.create('p1', { key, schemaId, content }, aContext()),
+    validate: (key: string, content: JsonValue) => configs.validate('p1', key, content),
     impact: (content: JsonValue) => changes.impact(schemaId, content, aContext()),
     refused,
   };
@@ -59,6 +60,16 @@ it.each([10, 240, 256, 300])('a refusal tells no value in a member whose name ha
     [expect.objectContaining({ message: 'is the secret "db", whose value does not fit "enum" in the schema' })],
   ]);
   expect(message + JSON.stringify(detail)).not.toContain('s3cret');
+});
+
+it('validate keeps an error whose shortened path is also that of a secret', async () => {
+  const properties = { password: { type: 'string', minLength: 20, pattern: '^x' }, port: { type: 'integer' } };
+  const { put, create, validate } = await aProject({ additionalProperties: { properties } });
+  await put('x'.repeat(20));
+  await create('app', {});
+  const withPort = (port: JsonValue) => validate('app', { ['n'.repeat(300)]: { password: db, port } });
+  expect(await withPort('80')).toMatchObject({ valid: false, errors: [{ keyword: 'type' }] });
+  expect(await withPort(80)).toMatchObject({ valid: true, errors: [] });
 });
 
 it('a config has at most the length of a content with its values too', async () => {

@@ -16,7 +16,7 @@ export interface OverrideText {
   readonly pointer: string;
   readonly value?: string;
   readonly parentValue?: string;
-  /** Set if this entry covers the whole content in place of that many overrides, which exceed the limits. */
+  /** Set if this entry covers the whole content in place of that many overrides, which exceed `maxBytes`. */
   readonly combines?: number;
 }
 
@@ -26,8 +26,6 @@ export interface MergedTexts {
   readonly ended: readonly OverrideText[];
 }
 
-/** The same as the number of changes in a diff. */
-const maxOverrides = 10_000;
 /** The field names and punctuation of one override. */
 const frameBytes = 50;
 
@@ -56,7 +54,6 @@ export function mergeTexts({ base, parent, own, maxBytes = 64 * 1024 }: MergeReq
  * times as long as the contents. Values are not counted: together they are no longer than the contents.
  */
 function textsWithin(overrides: readonly Override[], maxBytes: number): readonly OverrideText[] | undefined {
-  if (overrides.length > maxOverrides) return undefined;
   let bytes = 0;
   for (const { pointer } of overrides) {
     bytes += frameBytes + Buffer.byteLength(JSON.stringify(pointer));

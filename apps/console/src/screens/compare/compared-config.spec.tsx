@@ -1,0 +1,30 @@
+/** @jest-environment ./apps/console/test/browser.cjs */
+import { createMemoryHistory, createRootRoute, createRouter, RouterContextProvider } from '@tanstack/react-router';
+import { screen } from '@testing-library/react';
+import { draw } from '../../../test/draw';
+import type { Compared } from '../../api/comparison';
+import type { Project } from '../../shell/family';
+import { ComparedConfig } from './compared-config';
+import { canArrive } from './compared-values';
+
+it('counts combined overrides, and does not take every value for an override', async () => {
+  const side = { version: 1, schema: { id: 'any' } };
+  const config = {
+    key: 'app',
+    left: side,
+    right: { ...side, baseVersion: 1, ownValues: [''], ownValuesCombined: 5000 },
+    changes: [{ pointer: '/port', before: { text: '1' }, after: { text: '2' } }],
+  } as unknown as Compared;
+  const project = { id: 'shop', name: 'shop', environment: 'production' } as Project;
+  const router = createRouter({ routeTree: createRootRoute(), history: createMemoryHistory() });
+  draw(
+    <RouterContextProvider router={router}>
+      <table>
+        <ComparedConfig config={config} left={project} right={project} hasOwn isChosen={false} onChoose={jest.fn()} />
+      </table>
+    </RouterContextProvider>,
+  );
+  await screen.findByText('5000 overrides, too many to list');
+  expect(screen.queryByText(/stays in/)).toBeNull();
+  expect(canArrive(config)).toBe(true);
+});
