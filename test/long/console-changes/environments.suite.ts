@@ -48,6 +48,32 @@ describeConsole('environments in the console', () => {
     expect(await page.getByRole('button', { name: /^Environment: / }).count()).toBe(0);
   });
 
+  it('shows the number of overrides that are too many to list', async () => {
+    const { page } = user;
+    const content = (value: number) => ({
+      ['n'.repeat(30_000)]: Object.fromEntries(Array.from({ length: 500 }, (_, n) => [`f${n}`, value])),
+    });
+    const update = (projectId: string, changed: object) =>
+      world
+        .asAdmin('put', `/v1/projects/${projectId}/configs/large`)
+        .send({ content: changed, expectedVersion: 1 })
+        .expect(200);
+    await world.aConfig(project, await world.aSchema({}), 'large', content(1));
+    const { id: staging } = await post(`/v1/projects/${project.id}/environments`, { name: 'staging' });
+    await world.asAdmin('post', `/v1/projects/${staging}/promotions`).send({}).expect(200);
+    await update(staging, content(2));
+    await update(project.id, { ...content(3), port: 80 });
+    const count = '500 overrides, too many to list';
+    await user.open(`/projects/${project.id}/compare?left=${project.id}&right=${staging}`);
+    await page.getByText(count).waitFor();
+    await user.open(`/projects/${project.id}/environments`);
+    await page.getByRole('row').getByText(count).waitFor();
+    await page.getByRole('button', { name: 'Promote to staging' }).click();
+    await page.getByRole('dialog').getByRole('checkbox').check();
+    await page.getByRole('dialog').getByText(count).waitFor();
+    await page.keyboard.press('Escape');
+  });
+
   it('shows project administrators the environments in which they have no role, and adds nobody to one unasked', async () => {
     const [staging, production] = [
       await post(`/v1/projects/${project.id}/environments`, { name: 'staging' }),
