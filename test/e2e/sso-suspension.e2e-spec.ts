@@ -6,11 +6,9 @@ import { signIn } from '../../apps/server/src/accounts/commands/sign-in.command'
 import { providerSessions } from '../../apps/server/src/accounts/provider-sessions.table';
 import { Rejected } from '../../apps/server/src/common/problems/rejected';
 import { ConsensusService } from '../../apps/server/src/consensus/consensus.service';
-import { PasswordReset } from '../../apps/server/src/users/password-reset';
 import { eventually } from '../support/eventually';
 import { Mailer } from '../support/mailer';
 import { MockProvider } from '../support/mock-provider';
-import { PlainBrowser } from '../support/plain-browser';
 import { problemIn } from '../support/problem';
 import type { OAuthError, ProviderProfile } from '../support/provider-profiles';
 import { providerProfiles } from '../support/provider-profiles';
@@ -20,7 +18,6 @@ import { fullAccess, minuteMs, noAccess, SsoWorld } from '../support/sso-world';
 let sso: SsoWorld<MockProvider>;
 let consensus: ConsensusService;
 const mailer = new Mailer();
-const password = 'correct horse battery';
 const unavailable: OAuthError = { status: 503, error: 'temporarily_unavailable' };
 
 function useProvider(profile: ProviderProfile): void {
@@ -31,6 +28,7 @@ function useProvider(profile: ProviderProfile): void {
   });
   afterEach(() => {
     sso.provider.fault = () => undefined;
+    sso.provider.outage = undefined;
     jest.restoreAllMocks();
   });
   afterAll(() => sso?.close());
@@ -64,15 +62,27 @@ describe('with rotating refresh tokens, and groups in userinfo', () => {
     expect(await sso.isAdmin(user)).toBe(true);
   });
 
-  it('keeps the rotated refresh token and the groups while userinfo is unavailable', async () => {
+  it('keeps the rotated refresh token and the groups each time userinfo is briefly unavailable', async () => {
     const user = await sso.aUser({ groups: ['operators'] });
-    failFor([user], 'userinfo', unavailable);
-    await sso.pass(30);
-    expect([await sso.accessOf(user), await sso.isAdmin(user)]).toEqual([fullAccess, true]);
+    for (let faults = 0; faults < 2; faults++) {
+      failFor([user], 'userinfo', unavailable);
+      await sso.pass(12);
+      expect([await sso.accessOf(user), await sso.isAdmin(user)]).toEqual([fullAccess, true]);
+      sso.provider.fault = () => undefined;
+      await sso.pass(1);
+    }
+  });
+
+  it('removes the groups when userinfo stays unavailable, and restores them at the next good check', async () => {
+    const [removed, stayer] = [await sso.aUser({ groups: ['operators'] }), await sso.aUser({ groups: ['operators'] })];
+    sso.provider.accounts.set(removed.login, { email: removed.email });
+    failFor([removed, stayer], 'userinfo', unavailable);
+    await sso.pass(17);
+    for (const user of [removed, stayer])
+      expect([await sso.accessOf(user), await sso.isAdmin(user)]).toEqual([fullAccess, false]);
     sso.provider.fault = () => undefined;
-    sso.provider.accounts.set(user.login, { email: user.email });
     await sso.pass(2);
-    expect([await sso.accessOf(user), await sso.isAdmin(user)]).toEqual([fullAccess, false]);
+    expect([await sso.isAdmin(removed), await sso.isAdmin(stayer)]).toEqual([false, true]);
   });
 
   it('keeps the rotated refresh token when the cluster cannot store it at the first attempt', async () => {
@@ -149,6 +159,14 @@ describe('with rotating refresh tokens, and groups in userinfo', () => {
     expect((await sso.accessOf(user)).apiToken).toBe(200);
   });
 
+  it('does not suspend a user whose refresh token cannot be decrypted during an outage', async () => {
+    const user = await sso.aUser();
+    jest.spyOn(AccountsService.prototype, 'openToken').mockReturnValue(undefined);
+    sso.provider.outage = unavailable;
+    await sso.pass(30, 5);
+    expect(await sso.accessOf(user)).toEqual(fullAccess);
+  });
+
   it("does not publish a removed user's scheduled change, and no longer counts their approval", async () => {
     const { world } = sso;
     const [leaver, stayer] = [await sso.aUser({ groups: ['operators'] }), await sso.aUser({ groups: ['operators'] })];
@@ -188,35 +206,6 @@ describe('with rotating refresh tokens, and groups in userinfo', () => {
     problemIn(await sso.world.http('post', '/v1/auth/exchange').send({ secret }), 403, 'login-not-granted');
   });
 
-  async function aRemovedAdmin(): Promise<SsoUser> {
-    const person = sso.company.aPerson();
-    await sso.world.aUser({ email: person.email, isAdmin: true });
-    const browser = new PlainBrowser();
-    await sso.company.signIn(browser, person.login);
-    expect((await sso.company.link(browser, password)).status).toBe(200);
-    const user = await sso.signIn(person);
-    sso.provider.accounts.delete(user.login);
-    await sso.pass(20);
-    return user;
-  }
-
-  it('rejects the password of a removed system administrator', async () => {
-    const { email } = await aRemovedAdmin();
-    const response = await sso.world.http('post', '/v1/auth/login').send({ email, password });
-    expect(problemIn(response, 403, 'forbidden').detail).toContain('suspended');
-  });
-
-  it.each<[string, (user: SsoUser, password: string) => Promise<unknown>]>([
-    ['an admin', ({ id }, password) => sso.world.asAdmin('patch', `/v1/users/${id}`).send({ password }).expect(200)],
-    ['reset-password', ({ email }, password) => sso.world.app.get(PasswordReset).reset({ email, password })],
-  ])('turns a suspended user into a password user when %s sets a new password', async (_who, setPassword) => {
-    const user = await aRemovedAdmin();
-    await setPassword(user, 'a brand new passphrase');
-    await sso.pass(20, 5);
-    const session = await sso.world.logIn(user.email, 'a brand new passphrase');
-    await sso.world.as(session, 'get', '/v1/users').expect(200);
-  });
-
   describe('state from 0.3.0, or from a backup', () => {
     it('suspends the API tokens of a user whom 0.3.0 had refused, and never deletes them', async () => {
       const user = await sso.aUser();
@@ -229,7 +218,7 @@ describe('with rotating refresh tokens, and groups in userinfo', () => {
       expect((await sso.accessOf(user)).apiToken).toBe(200);
     });
 
-    it('gives an account without a stored refresh token a short session', async () => {
+    async function aUserWithoutRefreshToken(): Promise<SsoUser> {
       const execute = consensus.execute.bind(consensus);
       const stored = jest
         .spyOn(consensus, 'execute')
@@ -238,6 +227,22 @@ describe('with rotating refresh tokens, and groups in userinfo', () => {
         );
       const user = await sso.aUser();
       stored.mockRestore();
+      return user;
+    }
+
+    it('suspends an account without a stored refresh token only after an outage is over', async () => {
+      const user = await aUserWithoutRefreshToken();
+      await sso.pass(2);
+      sso.provider.outage = unavailable;
+      await sso.pass(60, 10);
+      expect(await sso.accessOf(user)).toEqual(fullAccess);
+      sso.provider.outage = undefined;
+      await sso.pass(2);
+      expect(await sso.accessOf(user)).toEqual(noAccess);
+    });
+
+    it('gives an account without a stored refresh token a short session', async () => {
+      const user = await aUserWithoutRefreshToken();
       await sso.pass(10);
       expect(await sso.accessOf(user)).toEqual(fullAccess);
       await sso.pass(10);

@@ -32,6 +32,8 @@ export class MockProvider {
   readonly authorizations: URLSearchParams[] = [];
   /** Injects faults: the returned error replaces the endpoint's response for that subject. */
   fault: (endpoint: Endpoint, subject: string) => OAuthError | undefined = () => undefined;
+  /** While set, this error is the response to every request. */
+  outage: OAuthError | undefined;
   readonly #codes = new Map<string, { readonly subject: string; readonly request: URLSearchParams }>();
   readonly #accessTokens = new Map<string, string>();
   readonly #refreshTokens = new Map<string, string>();
@@ -68,6 +70,7 @@ export class MockProvider {
   }
 
   #route({ url = '', headers: { authorization = '' } }: IncomingMessage, form: URLSearchParams): Reply {
+    if (this.outage) return errorReply(this.outage);
     const { pathname, searchParams } = new URL(url, this.issuer);
     switch (pathname) {
       case '/.well-known/openid-configuration':

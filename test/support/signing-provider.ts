@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { text } from 'node:stream/consumers';
 
 export interface ProviderAnswer {
   readonly status?: number;
@@ -18,10 +19,12 @@ export class SigningProvider {
   readonly #own = aKey();
   readonly #foreign = aKey();
   /** What it answers at the end of a login or a renewal. */
-  tokens: () => ProviderAnswer = () => ({ status: 500, body: {} });
+  tokens: (form: URLSearchParams) => ProviderAnswer = () => ({ status: 500, body: {} });
   userinfo: object = {};
   /** What it says of itself besides the truth. */
   metadata: object = {};
+  /** Requests for this path get a 503. */
+  unavailablePath: string | undefined;
 
   private constructor(
     private readonly server: Server,
@@ -33,7 +36,7 @@ export class SigningProvider {
     server.listen(0, '127.0.0.1');
     await once(server, 'listening');
     const own = new SigningProvider(server, `http://127.0.0.1:${(server.address() as AddressInfo).port}`);
-    server.on('request', (request, response) => own.#answer(request, response));
+    server.on('request', (request, response) => void own.#answer(request, response));
     return own;
   }
 
@@ -48,7 +51,8 @@ export class SigningProvider {
     return signed(claims, (isForged ? this.#foreign : this.#own).privateKey);
   }
 
-  #answer({ url }: IncomingMessage, response: ServerResponse): void {
+  async #answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    const form = new URLSearchParams(await text(request));
     const { issuer } = this;
     const jwk = { ...this.#own.publicKey.export({ format: 'jwk' }), kid: 'one', alg: 'RS256', use: 'sig' };
     const metadata = {
@@ -61,9 +65,10 @@ export class SigningProvider {
       '/.well-known/openid-configuration': () => ({ body: metadata }),
       '/jwks': () => ({ body: { keys: [jwk] } }),
       '/me': () => ({ body: this.userinfo }),
-      '/token': this.tokens,
+      '/token': () => this.tokens(form),
+      ...(this.unavailablePath !== undefined && { [this.unavailablePath]: () => ({ status: 503, body: {} }) }),
     };
-    const { status = 200, body } = answers[url ?? '']?.() ?? { status: 404, body: {} };
+    const { status = 200, body } = answers[request.url ?? '']?.() ?? { status: 404, body: {} };
     response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(body));
   }
 }

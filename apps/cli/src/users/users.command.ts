@@ -61,6 +61,7 @@ const passwordCommand = (): Command =>
   aCommand('password', 'give another user a new password, which ends all their logins')
     .argument('<email>')
     .option('--password-stdin', 'read the password from a pipe; asked for when left out')
+    .addHelpText('after', '\nA suspended SSO user is also unlinked from SSO, and their API tokens are deleted.')
     .action(
       running(async ({ api, out }, email: string, { passwordStdin }: Options) => {
         const { id } = await findUser(api, email);

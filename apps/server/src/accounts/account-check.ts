@@ -30,6 +30,8 @@ const maxUnconfirmedMs = 15 * 60_000;
 const graceMs = 5 * 60_000;
 /** A suspended user's refresh token is retried for this long, in case the fault was not with the account. */
 const maxRetryMs = 7 * 24 * 3_600_000;
+/** Users without a usable refresh token share one request to find out whether the provider is down. */
+const outageProbeMs = 30_000;
 const storeAttempts = 10;
 const storeRetryMs = 500;
 
@@ -41,6 +43,9 @@ const storeRetryMs = 500;
 export class AccountCheck {
   /** When the provider last confirmed any account. */
   #confirmedAt = 0;
+  #outageProbe: { readonly at: number; readonly outage: Promise<ProviderFailure | undefined> } | undefined;
+  /** By user: since when their groups have been unreadable, and the provider session that the last such check stored. */
+  readonly #unreadableGroups = new Map<string, { readonly since: number; readonly askedAt: string }>();
 
   constructor(
     private readonly consensus: ConsensusService,
@@ -61,11 +66,15 @@ export class AccountCheck {
     }
     // There is no row after a restore from a backup, or if an earlier release got no refresh token.
     if (!session?.token) {
+      const outage = await this.#detectOutage();
+      if (outage) return outage;
       await this.#noteFailure(userId, session, '', { message: 'there is no refresh token', isOutage: false });
       return undefined;
     }
     const refreshToken = this.accounts.openToken(session.token);
     if (refreshToken === undefined) {
+      const outage = await this.#detectOutage();
+      if (outage) return outage;
       const key = JSON.stringify(kidOf(session.token));
       const message = `cannot decrypt the refresh token: add the key ${key} to SECRETS_KEYS again`;
       return this.#noteFailure(userId, session, session.token, { message, isOutage: false });
@@ -80,8 +89,6 @@ export class AccountCheck {
         return undefined;
       case 'failed': {
         const isRotated = renewal.refreshToken !== refreshToken;
-        // The provider did refresh the token, and then its signing keys were unavailable.
-        if (isRotated && renewal.failure.isOutage) return this.#confirm(session, { ...renewal, groups: null });
         // It is no outage if the provider has confirmed other accounts since this one last failed.
         if (renewal.failure.isOutage && this.#confirmedAt < previousFailureAt) return renewal.failure;
         const sealed = this.accounts.sealToken(renewal.refreshToken);
@@ -89,6 +96,14 @@ export class AccountCheck {
         return this.#noteFailure(userId, session, token, renewal.failure);
       }
     }
+  }
+
+  /** Only a sign-in replaces an unusable refresh token, and users cannot sign in during an outage. */
+  #detectOutage(): Promise<ProviderFailure | undefined> {
+    const { now } = this.consensus;
+    if (!this.#outageProbe || now - this.#outageProbe.at >= outageProbeMs)
+      this.#outageProbe = { at: now, outage: this.provider.detectOutage() };
+    return this.#outageProbe.outage;
   }
 
   #isAbandoned(userId: string): boolean {
@@ -99,14 +114,18 @@ export class AccountCheck {
 
   async #confirm(
     { userId, askedAt }: ProviderSessionEntity,
-    { refreshToken, groups, failure }: Omit<Extract<Renewal, { outcome: 'confirmed' }>, 'outcome'>,
+    { refreshToken, groups, failure, areGroupsUnreadable }: Extract<Renewal, { outcome: 'confirmed' }>,
   ): Promise<ProviderFailure | undefined> {
     this.#confirmedAt = this.consensus.now;
     // An unchanged token is encrypted again too, so that an old key can be retired.
     const renewed = { userId, askedAt, token: this.accounts.sealToken(refreshToken) };
     const { result } = await retry(() => this.consensus.executeAsSystem(renewAccount, renewed));
     if (result.askedAt === null) return failure;
-    const provided = { groups, adminGroup: this.environment.oidcAdminGroup };
+    if (!areGroupsUnreadable) this.#unreadableGroups.delete(userId);
+    const isOverdue = areGroupsUnreadable && this.#noteUnreadableGroups(userId, askedAt, result.askedAt) >= graceMs;
+    const provided = { groups: isOverdue ? [] : groups, adminGroup: this.environment.oidcAdminGroup };
+    if (isOverdue && !hasGroups(this.consensus.state, userId, provided))
+      this.logger.warn({ userId, ...failure }, "removing the user's groups until they can be read again");
     if (groups === null && !failure && !hasGroups(this.consensus.state, userId, { ...provided, groups: [] }))
       this.logger.warn({ userId }, "the identity provider did not list the user's groups, so they are unchanged");
     if (!hasGroups(this.consensus.state, userId, provided))
@@ -114,6 +133,15 @@ export class AccountCheck {
     if (!failure && isSuspended(this.consensus.state, userId))
       await this.consensus.executeAsSystem(resumeAccount, { userId });
     return failure;
+  }
+
+  /** Returns for how long the groups have been unreadable. A sign-in or another leader's check restarts the count. */
+  #noteUnreadableGroups(userId: string, previousAskedAt: string, askedAt: string): number {
+    const { now } = this.consensus;
+    const previous = this.#unreadableGroups.get(userId);
+    const since = previous?.askedAt === previousAskedAt ? previous.since : now;
+    this.#unreadableGroups.set(userId, { since, askedAt });
+    return now - since;
   }
 
   async #noteFailure(

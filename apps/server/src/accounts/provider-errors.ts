@@ -47,7 +47,7 @@ export async function describeFailure(thrown: unknown): Promise<ProviderFailure>
     typeof body?.error_description === 'string' ? body.error_description.slice(0, maxDescriptionLength) : undefined;
   // Dex responds with 500 and `invalid_request` when its upstream directory no longer has the user.
   const isServerError = status >= 500 && error !== 'invalid_request';
-  const isUnreachable = thrown instanceof Rejected || isNetworkError(failure) || code === 'OAUTH_TIMEOUT';
+  const isUnreachable = isNetworkError(failure) || code === 'OAUTH_TIMEOUT';
   const isOutage = isUnreachable || isServerError || status === 429 || error === 'temporarily_unavailable';
   return { message: messageOf(failure), error, description, isOutage };
 }
@@ -61,7 +61,6 @@ async function errorBodyOf({ response, cause }: ClientError): Promise<OAuthError
 }
 
 function messageOf(failure: ClientError): string {
-  if (failure instanceof Rejected) return failure.detail.detail ?? failure.code;
   if (failure.code === 'OAUTH_JWT_TIMESTAMP_CHECK_FAILED') return "its clock differs from this node's";
   const { message, status, url, attribute, body } = failure.cause ?? {};
   const mismatch = attribute && `${attribute} is ${JSON.stringify(body?.[attribute])}`;

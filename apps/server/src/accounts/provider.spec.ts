@@ -113,7 +113,10 @@ describe('somebody who comes back from the provider', () => {
 describe('a renewal', () => {
   const renew = (more?: Parameters<typeof aProvider>[0]) => aProvider(more).renew('refresh');
   beforeEach(() => (openId.userinfo = { sub: 'ada', email: 'ada@example.com' }));
-  afterEach(() => (openId.metadata = {}));
+  afterEach(() => {
+    openId.metadata = {};
+    openId.unavailablePath = undefined;
+  });
 
   it('reads the groups from userinfo if there is no ID token', async () => {
     openId.userinfo = { sub: 'ada', email: 'ada@example.com', groups: ['payments'] };
@@ -158,6 +161,39 @@ describe('a renewal', () => {
     openId.metadata = { jwks_uri: `${openId.issuer}/missing` };
     answerWith(openId.idToken(claims()), { refresh_token: 'next' });
     await expect(renew()).resolves.toMatchObject({ outcome: 'failed', refreshToken: 'next' });
+  });
+
+  it.each([
+    ['/jwks', 'rotated', { refresh_token: 'next' }, 'next'],
+    ['/jwks', 'unchanged', {}, 'refresh'],
+    ['/me', 'rotated', { refresh_token: 'next' }, 'next'],
+  ])('reports unreadable groups if %s is unavailable and the token is %s', async (path, _how, more, refreshToken) => {
+    openId.unavailablePath = path;
+    answerWith(openId.idToken(claims({ groups: undefined })), more);
+    const expected = { outcome: 'confirmed', refreshToken, groups: null, areGroupsUnreadable: true };
+    await expect(renew()).resolves.toMatchObject(expected);
+  });
+
+  it.each([
+    ['the groups', { email: undefined }, ['shop/developers']],
+    ['an overage pointer', { groups: undefined, _claim_names: { groups: 'src1' } }, null],
+  ])('relies on an ID token with %s if userinfo is unavailable', async (_what, more, groups) => {
+    openId.unavailablePath = '/me';
+    answerWith(openId.idToken(claims(more)));
+    await expect(renew()).resolves.toMatchObject({ outcome: 'confirmed', groups, areGroupsUnreadable: false });
+  });
+
+  it('does not take a 404 or another issuer in discovery for an outage', async () => {
+    openId.metadata = { issuer: 'https://login.example.com' };
+    for (const settings of [{}, { oidcIssuer: `${openId.issuer}/realms/misspelt` }]) {
+      await expect(renew(settings)).resolves.toMatchObject({ outcome: 'failed', failure: { isOutage: false } });
+      await expect(aProvider(settings).detectOutage()).resolves.toBeUndefined();
+    }
+  });
+
+  it('takes a 503 in discovery for an outage', async () => {
+    openId.unavailablePath = '/.well-known/openid-configuration';
+    await expect(renew()).resolves.toMatchObject({ outcome: 'failed', failure: { isOutage: true } });
   });
 
   it('reports an outage if the provider is unreachable', async () => {

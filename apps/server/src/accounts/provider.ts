@@ -38,6 +38,8 @@ export type Renewal =
       readonly groups: readonly string[] | null;
       /** Set if the account exists, but its claims could not be read. */
       readonly failure?: ProviderFailure;
+      /** Set if the groups are unknown because of that failure, and not because of Entra's overage. */
+      readonly areGroupsUnreadable?: boolean;
     }
   | { readonly outcome: 'failed'; readonly refreshToken: string; readonly failure: ProviderFailure }
   | { readonly outcome: 'rejected'; readonly failure: ProviderFailure };
@@ -60,11 +62,15 @@ const toleratedSeconds = 300;
 /** These claims describe how the user authenticated, which a refresh does not repeat. */
 const signInClaims: ReadonlySet<string> = new Set(['acr', 'amr', 'auth_time']);
 
+async function rejectUnavailable(error: unknown): Promise<never> {
+  throw unavailableProblem((await describeFailure(error)).message);
+}
+
 /** The OIDC identity provider. Discovery runs on first use, so an outage does not delay the node's start. */
 @Injectable()
 export class Provider {
   #configuration: Promise<OpenId.Configuration> | undefined;
-  /** For each refresh in progress, the presented token and its successor. */
+  /** For each refresh in progress that the provider has accepted, the presented token and the one to use next. */
   readonly #successors = new Map<string, string>();
 
   constructor(
@@ -81,7 +87,7 @@ export class Provider {
    * user to prompt for consent, without which a provider may withhold the refresh token (OIDC Core, section 11).
    */
   async begin(to: string, consentOf?: string): Promise<{ readonly url: URL; readonly attempt: Attempt }> {
-    const { client, configuration } = await this.#connect();
+    const { client, configuration } = await this.#connect().catch(rejectUnavailable);
     const [state, nonce, verifier] = [client.randomState(), client.randomNonce(), client.randomPKCECodeVerifier()];
     const scopes = this.#scopes(configuration);
     const url = client.buildAuthorizationUrl(configuration, {
@@ -100,7 +106,7 @@ export class Provider {
 
   /** `query`: with which the provider has sent the browser back. Rejects `sign-in-refused` and `provider-away`. */
   async finish(query: string, { state, nonce, verifier }: Attempt): Promise<ProvidedPerson> {
-    const connection = await this.#connect();
+    const connection = await this.#connect().catch(rejectUnavailable);
     const url = new URL(`${this.settings.publicUrl}${callbackPath}${query}`);
     const checks = { pkceCodeVerifier: verifier, expectedState: state, expectedNonce: nonce, idTokenExpected: true };
     const tokens = await connection.client
@@ -128,24 +134,42 @@ export class Provider {
 
   /** Checks with a refresh token that the account still exists, and reads its current groups. Never throws. */
   async renew(presented: string): Promise<Renewal> {
-    this.#successors.set(presented, presented);
     const refreshToken = (): string => this.#successors.get(presented) ?? presented;
-    let isRefreshed = false;
+    let idToken: OpenId.IDToken | undefined;
     try {
       const connection = await this.#connect();
       const tokens = await connection.client.refreshTokenGrant(connection.configuration, presented);
-      isRefreshed = true;
-      const claims = await this.#withUserInfo(connection, tokens.access_token, tokens.claims());
+      idToken = tokens.claims();
+      const claims = await this.#withUserInfo(connection, tokens.access_token, idToken);
       return this.#evaluate(claims, tokens.id_token !== undefined, refreshToken());
     } catch (error) {
       const failure = await describeFailure(error);
-      if (isRefreshed && failure.isOutage)
-        return { outcome: 'confirmed', refreshToken: refreshToken(), groups: null, failure };
+      // The provider accepted the token, and then its signing keys or userinfo endpoint were unavailable.
+      if (this.#successors.has(presented) && failure.isOutage)
+        return { outcome: 'confirmed', refreshToken: refreshToken(), failure, ...this.#groupsWithoutUserInfo(idToken) };
       if (failure.error === 'invalid_grant') return { outcome: 'rejected', failure };
       return { outcome: 'failed', refreshToken: refreshToken(), failure };
     } finally {
       this.#successors.delete(presented);
     }
+  }
+
+  /** Fetches the discovery document again, and returns the failure if the provider is down. Never throws. */
+  async detectOutage(): Promise<ProviderFailure | undefined> {
+    try {
+      await this.#discover(await import('openid-client'));
+      return undefined;
+    } catch (error) {
+      const failure = await describeFailure(error);
+      return failure.isOutage ? failure : undefined;
+    }
+  }
+
+  #groupsWithoutUserInfo(idToken: Claims = {}): { groups: readonly string[] | null; areGroupsUnreadable: boolean } {
+    const claim = this.settings.oidcGroupsClaim;
+    const groups = groupsIn(idToken, claim);
+    const areGroupsUnreadable = idToken[claim] === undefined && groups !== null;
+    return { groups: areGroupsUnreadable ? null : groups, areGroupsUnreadable };
   }
 
   /** Providers omit a claim that has no value. But without an ID token, a missing claim may just be one of that token. */
@@ -165,9 +189,9 @@ export class Provider {
 
   async #connect(): Promise<Connection> {
     const client = await import('openid-client');
-    this.#configuration ??= this.#discover(client).catch(async (error: unknown) => {
+    this.#configuration ??= this.#discover(client).catch((error: unknown) => {
       this.#configuration = undefined;
-      throw unavailableProblem((await describeFailure(error)).message);
+      throw error;
     });
     return { client, configuration: await this.#configuration };
   }
@@ -194,7 +218,7 @@ export class Provider {
     const presented = options.body instanceof URLSearchParams ? options.body.get('refresh_token') : null;
     if (presented === null || !response.ok) return response;
     const { refresh_token: successor } = (await response.clone().json()) as { readonly refresh_token?: unknown };
-    if (typeof successor === 'string' && successor !== '') this.#successors.set(presented, successor);
+    this.#successors.set(presented, typeof successor === 'string' && successor !== '' ? successor : presented);
     return response;
   };
 

@@ -22,8 +22,10 @@ export function requireFreeEmail(state: StateView, email: string, exceptUserId?:
   if (holder && holder.id !== exceptUserId) reject('email-taken');
 }
 
-/** At least one system administrator remains. */
+/** At least one system administrator who is not suspended remains. */
 export function requireAnotherAdmin(state: StateView, user: UserEntity): void {
-  for (const admin of state.of(users).list('byAdmin', ['true'])) if (admin.id !== user.id) return;
-  reject('last-admin');
+  const others = [...state.of(users).list('byAdmin', ['true'])].filter(({ id }) => id !== user.id);
+  if (others.length === 0) reject('last-admin');
+  if (others.every(({ suspendedAt }) => suspendedAt))
+    reject('last-admin', 'All other system administrators are suspended. Appoint another one first.');
 }

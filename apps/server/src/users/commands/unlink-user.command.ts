@@ -2,6 +2,7 @@ import { defineCommand, theSystem } from '../../consensus/command';
 import { accounts } from '../accounts.table';
 import { liftSuspension } from '../suspension.rules';
 import { userGroups } from '../user-groups.table';
+import { users } from '../users.table';
 
 export interface UnlinkUser {
   readonly userId: string;
@@ -9,7 +10,8 @@ export interface UnlinkUser {
 
 /**
  * Turns a suspended SSO user into a password user. It follows a password reset by an administrator, which is the only
- * way back when the account or the whole identity provider is gone.
+ * way back when the account or the whole identity provider is gone. The user may have left, so their API tokens are
+ * deleted: no later check would suspend them again.
  */
 export const unlinkUser = defineCommand<UnlinkUser, null>({
   type: 'user.unlink',
@@ -20,6 +22,7 @@ export const unlinkUser = defineCommand<UnlinkUser, null>({
     for (const { issuer, subject } of state.of(accounts).list('byUser', [userId]))
       state.of(accounts).delete(issuer, subject);
     for (const { group } of state.of(userGroups).list('byUser', [userId])) state.of(userGroups).delete(userId, group);
+    state.endWith(users, userId);
     liftSuspension(state, userId, context);
     return null;
   },
