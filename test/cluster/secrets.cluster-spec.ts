@@ -98,10 +98,14 @@ it('SECRETS_KEYS is replaced while services read, and without the key a node sen
 
       const [without, ...others] = cluster.nodes as [ClusterNode, ...ClusterNode[]];
       await without.stop();
-      await without.start({ SECRETS_KEYS_FILE: undefined });
+      await without.spawn({ SECRETS_KEYS_FILE: undefined });
       const [{ apiKey, id }] = shop.places as [(typeof shop.places)[number]];
-      const refused = await send(without.url, { method: 'GET', path: `/v1/read/${apiKey}/one`, timeoutMs: 60_000 });
-      expect(refused).toMatchObject({ status: 503, body: { code: 'secrets-key-missing' } });
+      // It never becomes ready without the key.
+      const refused = await eventually('the node without the key rejects the read', async () => {
+        const reply = await send(without.url, { method: 'GET', path: `/v1/read/${apiKey}/one`, timeoutMs: 60_000 });
+        return reply.type === 'answer' && reply.body['code'] === 'secrets-key-missing' ? reply : undefined;
+      });
+      expect(refused.status).toBe(503);
       expect(JSON.stringify(refused)).toContain('the key \\"b\\"');
       const urls = [without, ...others].map(({ url }) => url);
       const service = await connect<Record<string, { readonly password: string }>>({

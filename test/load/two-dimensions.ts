@@ -9,7 +9,9 @@ import { NodeProcess } from '../support/node-process';
 import { HealthWatch } from './health-watch';
 import { password } from './http-target';
 
-/** The requests of the limits test at full size. Prints each one that exceeds 100 ms, and yields a row for each shape. */
+const maxWaitMs = 100;
+
+/** The requests of the limits test at full size. Yields a row for each shape, and fails the run if a wait is too long. */
 export async function* waitsInTwoDimensions(
   directory: string,
   variables: Readonly<Record<string, string>>,
@@ -47,7 +49,10 @@ export async function* waitsInTwoDimensions(
         const ms = await health.during(() =>
           client.send({ ...input, ...route, path: pathOf(route.path, state, input) }),
         );
-        if (ms > 100) process.stderr.write(`  ${operationId}: ${ms.toFixed(0)} ms\n`);
+        if (ms > maxWaitMs) {
+          process.stderr.write(`  ${operationId}: ${ms.toFixed(0)} ms\n`);
+          process.exitCode = 1;
+        }
         if (ms > slowest.ms) slowest = { ms, operationId };
       }
       await health.close();

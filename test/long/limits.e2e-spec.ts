@@ -18,6 +18,9 @@ import { adminPassword } from '../support/remote-world';
 const mebibyte = 1024 ** 2;
 /** The default of MAX_RESPONSE_BYTES. */
 const maxResponseBytes = 8 * mebibyte;
+// Each test handles megabytes, which takes long on a busy machine.
+jest.setTimeout(1_200_000 * cases(1));
+
 const variables = {
   NODE_OPTIONS: '--max-old-space-size=512',
   ADMIN_PASSWORD: adminPassword,
@@ -78,7 +81,9 @@ describe('a node with a heap of 512 MB', () => {
     expect(verdict).toMatchObject({ valid: false, hasMoreErrors: true, errors: { length: 100 } });
     expect(verdict.errors[0]).toMatchObject({ pointer: expect.stringMatching(/^\/content\/n{246}…$/), missing: 'x' });
     const body = `{"key":"new","schemaId":"${project.schemaId}","content":${content}}`;
-    expect(bodyOf(await post(configs, body), 422, 100_000).errors.at(-1)).toEqual({ message: 'and 9900 more' });
+    expect(bodyOf(await post(configs, body), 422, 100_000).errors.at(-1)).toEqual({
+      message: 'validation stopped here; there may be more errors',
+    });
   });
 
   it('validates a short content with thousands of errors below a long name', async () => {
@@ -133,7 +138,7 @@ describe('a node with a heap of 512 MB', () => {
       `/v1/projects/${project.environmentId}/promotions`,
       `{"expected":${emptyItems(50_000)}}`,
     );
-    expect(bodyOf(promotion, 400).errors.at(-1).message).toBe('and maybe more: what follows was not checked');
+    expect(bodyOf(promotion, 400).errors.at(-1).message).toBe('validation stopped here; there may be more errors');
   });
 
   it('counts depth from the content, so that a change of the deepest content can be undone', async () => {
@@ -170,6 +175,12 @@ describe('a node with a heap of 512 MB', () => {
     expect(result.changesets.at(-1).items.at(-1).errors).toEqual([
       { pointer: '/configs/c999', message: expect.stringContaining('do not fit into this response') },
     ]);
+  });
+
+  it('lists 100 of the configs that a schema change would break, and says that there are more', async () => {
+    bodyOf(await importing('', 101, project.schemaName, '1'), 200);
+    const impact = bodyOf(await post(`/v1/schemas/${project.schemaId}/impact`, { content: { type: 'string' } }), 200);
+    expect(impact).toMatchObject({ breaks: { length: 100 }, hasMoreBreaks: true });
   });
 
   it('rejects an imported config with 200,000 unknown fields', async () => {
@@ -223,7 +234,12 @@ describe('every operation, with inputs and stored state that are large in two di
     expect([...Object.keys(largeRequests), ...contentFreeOperations].sort()).toEqual([...operations.keys()].sort());
   });
 
-  async function faultsOf(operation: Operation, state: LargeState, input: LargeInput): Promise<readonly string[]> {
+  async function faultsOf(
+    operation: Operation,
+    state: LargeState,
+    input: LargeInput,
+    wrongStatuses = [500],
+  ): Promise<readonly string[]> {
     const { operationId, method, path } = operation;
     const request = { ...input, method: method.toUpperCase(), path: pathOf(path, state, input) };
     const { status, bytes, text } = await client.sendUntilServed(request).catch((cause: unknown) => {
@@ -232,7 +248,9 @@ describe('every operation, with inputs and stored state that are large in two di
     const maxSuccessBytes = operationId === 'exportConfigs' ? maxExportBytes : maxResponseBytes;
     const maxBytes = status >= 400 ? maxProblemBytes : unlimited.test(operationId) ? Infinity : maxSuccessBytes;
     return [
-      ...(status === 500 ? [`${operationId}: ${text}\n${node?.output.slice(-1_500)}`] : []),
+      ...(wrongStatuses.includes(status)
+        ? [`${operationId}: ${text.slice(0, 500)}\n${node?.output.slice(-1_500)}`]
+        : []),
       ...(bytes > maxBytes ? [`${operationId}: ${status} with ${bytes} bytes`] : []),
     ];
   }
@@ -245,10 +263,12 @@ describe('every operation, with inputs and stored state that are large in two di
     return { query: query.map((name) => `${name}=${'a,'.repeat(4_000 / query.length)}`).join('&') };
   }
 
+  const isNightly = cases(1) > 1;
+  const shapeCount = Object.keys(contentShapes).length;
   const dimensions = fc.record({
     nameLength: fc.constantFrom(240, 3_000, 30_000, 300_000),
     // Contents of the full size take minutes, so only the nightly run has them.
-    fill: fc.constantFrom(0.02, 0.1, ...(cases(1) > 1 ? [0.3, 1] : [])),
+    fill: fc.constantFrom(0.02, ...(isNightly ? [0.1, 0.3, 1] : [])),
   });
 
   it.each(Object.entries(contentShapes).map(([name, shape], place) => ({ name, shape, place })))(
@@ -261,11 +281,14 @@ describe('every operation, with inputs and stored state that are large in two di
         async ([size, choice]) => {
           const state = await createLargeState(client, shape, size);
           const faults: string[] = [];
+          // Oversized inputs hardly depend on the stored state, so in CI the shapes share the operations among them.
           for (const [offset, operation] of [...operations.values()].entries())
-            faults.push(...(await faultsOf(operation, state, floodOf(operation, state, choice + offset))));
+            if (isNightly || offset % shapeCount === place)
+              faults.push(...(await faultsOf(operation, state, floodOf(operation, state, choice + offset))));
+          // A generated request that finds nothing would test nothing.
           for (const [operationId, generate] of Object.entries(largeRequests))
             for (const input of generate(state))
-              faults.push(...(await faultsOf(operations.get(operationId)!, state, input)));
+              faults.push(...(await faultsOf(operations.get(operationId)!, state, input, [401, 404, 500])));
           expect(faults).toEqual([]);
         },
       );

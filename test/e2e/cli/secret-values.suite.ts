@@ -132,12 +132,12 @@ describe('a config that refers to a secret', () => {
       const refused = await shell.cg('apply', 'configs', '-p', project.name, ...more);
       expect(refused).toMatchObject({
         code: 1,
-        err: like(/app\.json:2: \/password names the secret "mail", which is/),
+        err: like(/app\.json:2: \/password refers to the secret "mail", which does not/),
       });
       expect(refused.err).toContain(way);
     }
     const set = await shell.cg('set', 'app#/password', '--secret', 'mail', '-p', project.name);
-    expect([set.code, set.err]).toEqual([1, like(/names the secret "mail"/)]);
+    expect([set.code, set.err]).toEqual([1, like(/refers to the secret "mail"/)]);
     expect(set.err).toContain(way);
     expect(await cg('get', 'app', '-o', 'env')).toContain('because they refer to secrets: password.');
     shell.write('configs/app.json', '{"user":"other","password":{"$secret":"db"}}');
@@ -185,7 +185,7 @@ describe('a config that refers to a secret', () => {
     const place = `${project.name}/production`;
     for (const more of [['--dry-run'], []]) {
       const refused = await shell.cg('promote', 'production', ...more);
-      expect([refused.code, refused.err]).toEqual([1, like(/names the secret "db", which is not here/)]);
+      expect([refused.code, refused.err]).toEqual([1, like(/refers to the secret "db", which does not exist/)]);
       expect(refused.err).toContain(`To put it: cg secret set db -p ${place}\n`);
     }
     expect(await cg('secret', 'list', '-p', place)).toContain('production lacks what its project has: db.');

@@ -161,7 +161,7 @@ describe('a secret', () => {
       .expect(201);
     const production = environment.body as TestProject;
     const promote = () => world.asAdmin('post', `/v1/projects/${production.id}/promotions`).send({ keys: [key] });
-    expect((await promote()).text).toContain('which is not here');
+    expect((await promote()).text).toContain('which does not exist');
     await put('of production', { project: production }).expect(200);
     await promote().expect(200);
     expect((await read(key, production)).body.content).toEqual({ password: 'of production' });

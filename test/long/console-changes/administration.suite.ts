@@ -135,7 +135,8 @@ describeConsole('what is made and ended in the console', () => {
     await dialog.getByLabel('People in Slack').check();
     await dialog.getByLabel('in an environment of the project').check();
     await dialog.getByRole('button', { name: 'Change', exact: true }).click();
-    await page.getByRole('heading', { level: 1, name: changed.url }).waitFor();
+    const masked = `${new URL(changed.url).origin}/…`;
+    await page.getByRole('heading', { level: 1, name: masked }).waitFor();
     await page.getByText(changed.description).waitFor();
     expect((await world.asAdmin('get', `${hooks}/${body.id}`)).body).toMatchObject(changed);
 
@@ -145,11 +146,11 @@ describeConsole('what is made and ended in the console', () => {
     await confirm('Delete');
     await page.getByText('The webhook was deleted').waitFor();
     await world.asAdmin('get', `${hooks}/${body.id}`).expect(404);
-    await button(`Bring back ${changed.url}`).waitFor();
+    await button(`Bring back ${masked}`).waitFor();
     expect(await user.hindrancesEverywhere()).toEqual([]);
     await button('Undo the deletion').click();
-    await page.getByText(`${changed.url} is there again`).waitFor();
-    await page.getByRole('main').getByRole('link', { name: changed.url }).waitFor();
+    await page.getByText(`${masked} is there again`).waitFor();
+    await page.getByRole('main').getByRole('link', { name: masked }).waitFor();
     expect((await world.asAdmin('get', `${hooks}/${body.id}`)).body).toMatchObject(changed);
     await receiver.stop();
   });

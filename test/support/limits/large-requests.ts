@@ -50,7 +50,7 @@ export const largeRequests: Readonly<Record<string, Generator>> = {
   readConfigOrSnapshot: plain,
   readConfig: queries('raw=false', 'raw=true'),
   watchByHeader: withApiKey,
-  watchByPath: withApiKey,
+  watchByPath: () => [{ headers: { 'last-event-id': '0' } }],
   watchProject: () => [{ headers: { 'last-event-id': '0' } }],
   listConfigs: ({ earlier }) => [{ query: 'include=content&q=2' }, { query: `include=content&at=${earlier}` }],
   getConfig: ({ earlier }) => [{}, { query: `at=${earlier}` }],
@@ -92,6 +92,8 @@ export const largeRequests: Readonly<Record<string, Generator>> = {
     ].map((body) => ({ query: 'dryRun=true&onConflict=replace', body }));
   },
   revertChangeset: () => [{ body: '{"dryRun":true}' }],
+  approveRequest: withHash,
+  confirmEmergency: () => [{ body: '{}' }],
   updateRequest: withHash,
   publishRequest: withHash,
   createChangeset: (state) => [
@@ -130,7 +132,7 @@ export const contentFreeOperations: readonly string[] = `
   getCluster addMember removeMember promoteMember demoteMember transferLeadership
   listWebhooks createWebhook getWebhook updateWebhook deleteWebhook restoreWebhook rotateWebhookSecret testWebhook
   listWebhookDeliveries getWebhookDelivery redeliverWebhook
-  getProtection setProtection liftProtection approveRequest confirmEmergency
+  getProtection setProtection liftProtection
   listEnvironments createEnvironment getLastChanges restoreSchema reportApplied listInstances
   listProjects createProject getProject updateProject restoreProject getProjectPermissions
   listGroupRoles grantGroupRole changeGroupRole revokeGroupRole listRolesOfUser listRoles grantRole changeRole revokeRole

@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { JsonText } from '@config-guardian/values';
 import type { InputError } from '../common/problems/rejected';
 import { describeErrors, reject, Rejected } from '../common/problems/rejected';
-import { limitErrors, mostErrors } from '../common/problems/input-errors';
+import { ErrorList, mostErrors } from '../common/problems/input-errors';
 import { ConsensusService } from '../consensus/consensus.service';
 import type { ValidationError, Verdict } from '../schemas/validation/validation.types';
 import { mayRefer, placesOfSecrets, referencesIn, secretsIn, withValues } from './secret-references';
@@ -29,8 +29,12 @@ export class CheckedSecrets {
   fill(projectId: string, content: string): FilledContent | undefined {
     const { state } = this.consensus;
     if (!mayRefer(content) || !knowsSecrets(state, projectId)) return undefined;
-    const errors = limitErrors(this.#missingSecrets(projectId, content));
-    if (errors.length > 0) reject('content-invalid', { detail: describeErrors(errors), errors });
+    const missing = new ErrorList();
+    missing.addAll(this.#missingSecrets(projectId, content));
+    if (!missing.isEmpty) {
+      const errors = missing.isFull ? missing.toUnfinishedArray() : missing.toArray();
+      reject('content-invalid', { detail: describeErrors(errors), errors });
+    }
     const versions = secretsIn(content).map((name) => [name, secretOf(state, projectId, name)?.version] as const);
     return {
       text: this.values.fillText(state, projectId, content),
@@ -51,8 +55,7 @@ export class CheckedSecrets {
     if (!mayRefer(content) || !knowsSecrets(state, projectId)) return validate(new JsonText(content));
     const checked = await validate(new JsonText(withValues(content, () => 'a secret')));
     const secrets = secretsAt(content, checked.errors);
-    const errors: ValidationError[] = [];
-    for (const error of this.#missingSecrets(projectId, content)) if (errors.push(error) > mostErrors) break;
+    const errors = this.#missingSecrets(projectId, content);
     // A shortened pointer can stand for other values too. Their errors stay the same with another placeholder.
     const isAmbiguous = ({ pointer }: ValidationError): boolean => secrets.has(pointer) && pointer.endsWith('…');
     const repeated = checked.errors.some(isAmbiguous)
@@ -64,18 +67,29 @@ export class CheckedSecrets {
     return { valid: errors.length === 0, errors };
   }
 
-  /** An error for each reference to a secret that the project does not have. */
-  *#missingSecrets(projectId: string, content: string): Generator<ValidationError, void> {
-    const missing = new Set<string>();
-    for (const name of new Set(referencesIn(content)))
-      if (!secretOf(this.consensus.state, projectId, name)) missing.add(name);
-    if (missing.size === 0) return;
+  /** The first references to secrets that the project does not have: one more than a response lists. */
+  #missingSecrets(projectId: string, content: string): ValidationError[] {
+    const known = new Set<string>();
+    const exists = (name: string): boolean => {
+      if (!known.has(name) && secretOf(this.consensus.state, projectId, name)) known.add(name);
+      return known.has(name);
+    };
+    // Finding pointers costs more than finding names, and most contents have no missing secret.
+    if (!some(referencesIn(content), (name) => !exists(name))) return [];
+    const errors: ValidationError[] = [];
     for (const { pointer, name } of placesOfSecrets(content)) {
-      if (!missing.has(name)) continue;
-      const message = `names the secret ${JSON.stringify(name)}, which is not here: put it first. Each environment has secrets of its own`;
-      yield { pointer: `/content${pointer}`, keyword: '$secret', message, missing: name };
+      if (exists(name)) continue;
+      const message = `refers to the secret ${JSON.stringify(name)}, which does not exist: create it first. Each environment has separate secrets`;
+      if (errors.push({ pointer: `/content${pointer}`, keyword: '$secret', message, missing: name }) > mostErrors)
+        break;
     }
+    return errors;
   }
+}
+
+function some<Item>(items: Iterable<Item>, test: (item: Item) => boolean): boolean {
+  for (const item of items) if (test(item)) return true;
+  return false;
 }
 
 /** The names of the secrets that these errors point to, by pointer. */
@@ -83,8 +97,10 @@ function secretsAt(content: string, errors: readonly InputError[]): ReadonlyMap<
   const names = new Map<string, string>();
   if (errors.length === 0) return names;
   const wanted = new Set(errors.map(({ pointer = '' }) => pointer.slice('/content'.length)));
-  for (const { pointer, name } of placesOfSecrets(content))
+  for (const { pointer, name } of placesOfSecrets(content)) {
     if (wanted.has(pointer)) names.set(`/content${pointer}`, name);
+    if (names.size === wanted.size) break;
+  }
   return names;
 }
 

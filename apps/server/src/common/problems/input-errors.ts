@@ -12,7 +12,7 @@ export function shortenError<E extends InputError>(error: E): E {
 }
 
 /** The last entry of a list whose input was not read to its end. */
-const notAllChecked: InputError = { message: 'and maybe more: what follows was not checked' };
+const notAllChecked: InputError = { message: 'validation stopped here; there may be more errors' };
 
 /** Number of errors that an entry stands for: a list that was limited before ends with "and 250 more". */
 const countOf = ({ message }: InputError): number => Number(/^and (\d+) more$/.exec(message)?.[1] ?? 1);
