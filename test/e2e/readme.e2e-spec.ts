@@ -3,7 +3,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { documentedUrl, normalised, runSession, sessionOf, withOutputs } from '../support/documented-session';
 import { describeUnless, itUnless, withoutTools } from '../support/lacking';
-import { secretsKeys } from '../support/machine-secrets';
 import { NodeProcess } from '../support/node-process';
 
 const root = join(__dirname, '..', '..');
@@ -45,7 +44,6 @@ describeUnless(lacking, 'the sessions of the documents, one after the other on o
     symlinkSync(join(root, 'dist', 'apps', 'cli', 'cg.js'), join(installed, '.bin', 'cg'));
     node = await NodeProcess.onTestServer(join(directory, 'data'), {
       LOG_LEVEL: 'trace',
-      SECRETS_KEYS: secretsKeys,
       // The receiver of docs/webhooks.md is on this machine.
       WEBHOOK_ALLOWED_HOSTS: '127.0.0.1',
     });
@@ -91,7 +89,8 @@ describeUnless(lacking, 'the sessions of the documents, one after the other on o
   });
 
   it('the node begins as README says: the addresses and how to log in', () => {
-    const announcement = /^```text\n(Config Guardian {2}.*?)^```/ms.exec(readme)?.[1] ?? 'nothing';
+    const [, keyNotice = 'nothing', announcement = 'nothing'] =
+      /^```text\n(Created the encryption key .*?)(Config Guardian {2}.*?)^```/ms.exec(readme) ?? [];
     const dataDir = join(directory, 'data');
     const printed = node.output
       .replaceAll(node.url, documentedUrl)
@@ -99,6 +98,7 @@ describeUnless(lacking, 'the sessions of the documents, one after the other on o
       // A real start has the default './data', which is shown without the dot.
       .replaceAll(dataDir, 'data');
     expect(printed).toContain(announcement);
+    expect(printed.replace(' data/secrets-keys', ' /home/ada/config-guardian/data/secrets-keys')).toContain(keyNotice);
   });
 
   it('the node shows the generated password to no pipe and no log, at any level', () => {

@@ -1,8 +1,22 @@
 import { parse } from 'yaml';
 import type { Answer, Answered } from './questions';
 
+export const chatWebhook = /"format":"slack"/;
+
 /** What of an answer is not kept, and why. Members are named by their path, items without their place. */
-const notKept: readonly { readonly path: RegExp; readonly members: RegExp; readonly because: string }[] = [
+const notKept: readonly {
+  readonly path: RegExp;
+  /** Limits the exception to responses whose recorded text matches. */
+  readonly text?: RegExp;
+  readonly members: RegExp;
+  readonly because: string;
+}[] = [
+  {
+    path: /\/webhooks\b/,
+    text: chatWebhook,
+    members: /^(items\.)?modIndex$/,
+    because: 'the URL of a chat webhook is encrypted after the upgrade',
+  },
   { path: /./, members: /^requestId$/, because: 'each request has its own' },
   { path: /./, members: /^nextCursor$/, because: 'a cursor means something to the node alone' },
   { path: /^\/problems/, members: /^items\.(title|explanation)$/, because: 'people read it' },
@@ -45,7 +59,9 @@ export function answerDifferences(released: Answered, today: Answer): readonly s
   const isProblem = type === 'application/problem+json';
   const isKept = (member: string): boolean =>
     !(isProblem && textOfProblems.test(member)) &&
-    !notKept.some(({ path: ofPath, members }) => ofPath.test(path) && members.test(member));
+    !notKept.some(
+      (rule) => rule.path.test(path) && rule.members.test(member) && (rule.text?.test(released.text) ?? true),
+    );
   const read = type === 'application/yaml' ? (text: string): unknown => parse(text) : exactly;
   return differences(read(released.text), read(today.text), '', { isKept, mayGrow: growing.test(path) });
 }

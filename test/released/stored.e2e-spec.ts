@@ -4,6 +4,7 @@ import type { StreamEvent } from '../support/event-stream';
 import { EventStream } from '../support/event-stream';
 import { NodeProcess } from '../support/node-process';
 import { temporaryDirectory } from '../support/postgres-directory';
+import { chatWebhook } from './compare-answers';
 import { ask, logInAll } from './questions';
 import { Release } from './release';
 import { releaseNames } from './release-names';
@@ -39,7 +40,8 @@ describe.each(releaseNames)('what release %s stored', (name) => {
         expect({ path: answer.path, status }).toEqual({ path: answer.path, status: 304 });
       }
       // Release 0.1.0 did not tell a change of the caller's role or of a reference by the ETag. Those bring the whole once.
-      const others = tagged.filter((answer) => !held.includes(answer));
+      // Encrypting the URL of a chat webhook changes its ETag too.
+      const others = tagged.filter((answer) => !held.includes(answer) && !chatWebhook.test(answer.text));
       expect(others.length).toBeGreaterThan(5);
       for (const answer of others) {
         const conditional = { 'if-none-match': String(answer.etag), 'cache-control': 'max-age=0' };

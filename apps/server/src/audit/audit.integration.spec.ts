@@ -58,7 +58,9 @@ describe('the list of audit records', () => {
       nameOfSubject: () => 'the app',
       placeOfProject: () => ({ projectName: 'shop', environment: null }),
     };
-    const registry = { commands, actors, ...names } as unknown as CommandRegistry;
+    // The caller is a system administrator.
+    const checkPermission = (): void => undefined;
+    const registry = { commands, actors, checkPermission, ...names } as unknown as CommandRegistry;
     const environment = { maxResponseBytes: 1024 ** 2 } as Environment;
     audit = new AuditService(trail.consensus, trail.history, registry, configs, environment);
   });

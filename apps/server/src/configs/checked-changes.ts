@@ -4,6 +4,7 @@ import type { RequestContext } from '../common/http/request-context';
 import { JsonText } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { reject } from '../common/problems/rejected';
+import { Slices } from '../common/slices';
 import { ConsensusService } from '../consensus/consensus.service';
 import { environmentOf } from '../projects/environment.rules';
 import { projectRole } from '../roles/roles.permissions';
@@ -90,8 +91,10 @@ export class CheckedChanges {
   }
 
   async #check(place: ConfigName, schemaId: string, { value, text }: SerializedContent): Promise<CheckedContent> {
+    const slices = new Slices();
     const filled = this.secrets.fill(place.projectId, text);
     if (!filled) return { schemaId, content: text, closure: await this.checks.requireValid(schemaId, value) };
+    await slices.next();
     await requireRoomForUse(this.consensus.state, place, Object.keys(versionsIn(filled)), text.length);
     const check = this.checks.requireValid(schemaId, new JsonText(filled.text));
     return { schemaId, content: text, closure: await hidingValues(text, check), secrets: filled.secrets };

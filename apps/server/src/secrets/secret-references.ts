@@ -24,8 +24,16 @@ export function* referencesIn(content: string): Generator<string, void> {
 }
 
 /** The canonical text with a value in the place of each reference. */
-export const withValues = (content: string, valueOf: (name: string) => string): string =>
-  content.replaceAll(reference, (_whole, written: string) => canonicalText(valueOf(nameIn(written))));
+export function withValues(content: string, valueOf: (name: string) => string): string {
+  // A content can refer to the same secret tens of thousands of times.
+  const texts = new Map<string, string>();
+  return content.replaceAll(reference, (_whole, written: string) => {
+    const value = valueOf(nameIn(written));
+    const text = texts.get(value) ?? canonicalText(value);
+    texts.set(value, text);
+    return text;
+  });
+}
 
 export interface ReferencePlace extends Omit<ValuePlace, 'at'> {
   readonly name: string;

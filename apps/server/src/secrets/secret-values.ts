@@ -151,8 +151,10 @@ export class SecretValues {
    */
   fillText(state: StateView, projectId: string, content: string, other: Readonly<Record<string, string>> = {}): string {
     let characters = 0;
+    const values = new Map(Object.entries(other));
     const text = withValues(content, (name) => {
-      const value = (Object.hasOwn(other, name) ? other[name] : undefined) ?? this.#present(state, projectId, name);
+      const value = values.get(name) ?? this.#present(state, projectId, name);
+      values.set(name, value);
       characters += value.length;
       if (characters > this.#longestContent) this.#refuseLength();
       return value;
