@@ -10,13 +10,13 @@ const change = (pointer: string, kind: string, before?: string, after?: string) 
 const item = (key: string, ...changes: readonly object[]) => ({ key, changes }) as unknown as Activity['items'][number];
 
 describe('the values in a line of the feed', () => {
-  it('are those before and after, with every digit, and a sign for what is too long', () => {
+  it('are those before and after, with every digit, and a note for what is too long', () => {
     const items = [
       item('app', change('/a', 'changed', '1.0', '2'), change('/b', 'added'), change('/c', 'removed', '3')),
     ];
     expect(shownChanges({ items, configs: 1 })).toEqual([
       { pointer: '/a', before: '1.0', after: '2' },
-      { pointer: '/b', after: '…' },
+      { pointer: '/b', after: '(a long value)' },
       { pointer: '/c', before: '3' },
     ]);
   });
