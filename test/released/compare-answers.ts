@@ -21,6 +21,7 @@ const notKept: readonly {
   { path: /./, members: /^nextCursor$/, because: 'a cursor means something to the node alone' },
   { path: /^\/problems/, members: /^items\.(title|explanation)$/, because: 'people read it' },
   { path: /^\/v1\/requests/, members: /^(items\.)?problem$/, because: 'people read it' },
+  { path: /\/promotions$/, members: /^changesets\.items\.errors\.message$/, because: 'people read it' },
   { path: /^\/ready/, members: /^checks\.\w+\.detail$/, because: 'people read it' },
   {
     path: /\/configs\/large\/diff/,

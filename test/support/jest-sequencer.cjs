@@ -6,6 +6,7 @@ const { default: Sequencer } = require('@jest/test-sequencer');
  * took before, which it does not know in a fresh clone.
  */
 const LONGEST = [
+  'limits',
   'cli',
   'console-changes',
   'image',
