@@ -81,7 +81,10 @@ export class AgreedChanges {
 
   #see(command: Command, { index, outcome, duplicate, changes }: Applied): void {
     if (duplicate || outcome?.status !== 'applied') return;
-    const configs = changes.filter(({ table }) => table.name === 'configs');
+    // Rotating a secret needs no approval, as long as the content and schema of each config stay the same.
+    const isRotation = ({ before, after }: RowChange): boolean =>
+      command.type === 'secret.put' && valueOf(before as Row | undefined) === valueOf(after as Row | undefined);
+    const configs = changes.filter((change) => change.table.name === 'configs' && !isRotation(change));
     const isProtected = ({ before, after }: RowChange): boolean =>
       this.#find('protections', (after ?? before) as Row) !== undefined;
     const guarded = configs.filter(isProtected);

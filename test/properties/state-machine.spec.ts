@@ -77,7 +77,7 @@ describe('the state machine under random commands of every kind', () => {
     const isComplete = (): boolean => everyCommand().every((name) => commands.has(name));
     const { seed = Date.now() } = fc.readConfigureGlobal() ?? {};
     // A command that is seldom accepted may need some more runs, of other cases.
-    for (let rounds = 0; rounds < 10 && !isComplete(); rounds++) {
+    for (let rounds = 0; rounds < 30 && !isComplete(); rounds++) {
       await fc.assert(fc.asyncProperty(bursts(150), run), { numRuns, seed: seed + rounds });
       choices = choicesWithout(commands);
     }
