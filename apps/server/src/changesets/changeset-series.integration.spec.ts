@@ -82,11 +82,11 @@ describe('a series of changesets', () => {
     expect(await keysOfProject()).toEqual([]);
   });
 
-  it('tells a hundred mistakes, not more', async () => {
+  it('reports at most 100 errors', async () => {
     const items = Array.from({ length: 300 }, (_, place) => creation(place, 'x'));
     const problem = await series.write(wanting(items), asAdmin()).catch((error: unknown) => error as Rejected);
     const { errors = [] } = (problem as Rejected).detail;
-    expect([errors.length, errors.at(-1)?.message]).toEqual([100, expect.stringContaining('was not checked')]);
+    expect([errors.length, errors.at(-1)?.message]).toEqual([100, expect.stringContaining('may be more errors')]);
   });
 
   it('needs the role for each of them', async () => {
