@@ -1,6 +1,6 @@
 # Three nodes, each with a PostgreSQL of its own, watched by Prometheus, Alertmanager, Jaeger, Loki and Grafana; with --profile dev, one
 # node more that starts anew with each change of the sources; with --profile shared, three replicas on one PostgreSQL instead of
-# nodes with data of their own. docs/deployment.md tells how to start each.
+# nodes with data of their own. docs/operate/docker.md tells how to start each.
 
 # Bounded, and under the name of the service, by which the collector of logs knows what to take.
 x-logging: &logging
@@ -32,13 +32,13 @@ x-node: &node
 
 x-node-environment: &node-environment
   CLUSTER_PEERS: node-1=node-1:7400,node-2=node-2:7400,node-3=node-3:7400
-  CLUSTER_SECRET: ${CLUSTER_SECRET:?run the commands of docs/deployment.md}
+  CLUSTER_SECRET: ${CLUSTER_SECRET:?run the commands of docs/operate/docker.md}
   # Optional, so that an older .env still starts. Without it, secrets cannot be stored.
   SECRETS_KEYS: ${SECRETS_KEYS:-}
   ADMIN_EMAIL: ${ADMIN_EMAIL:-admin@example.com}
-  ADMIN_PASSWORD: ${ADMIN_PASSWORD:?run the commands of docs/deployment.md}
+  ADMIN_PASSWORD: ${ADMIN_PASSWORD:?run the commands of docs/operate/docker.md}
   LOG_LEVEL: ${LOG_LEVEL:-info}
-  REDIS_URL: redis://:${REDIS_PASSWORD:?run the commands of docs/deployment.md}@redis:6379/0
+  REDIS_URL: redis://:${REDIS_PASSWORD:?run the commands of docs/operate/docker.md}@redis:6379/0
   REDIS_MIRROR: ${REDIS_MIRROR:-false}
   # What asks to be traced is traced, and of the rest one in ten; nothing waits for Jaeger.
   OTEL_EXPORTER_OTLP_ENDPOINT: http://jaeger:4318
@@ -52,7 +52,7 @@ x-database: &database
   environment:
     POSTGRES_USER: config_guardian
     POSTGRES_DB: config_guardian
-    POSTGRES_PASSWORD: ${POSTGRES_PASSWORD:?run the commands of docs/deployment.md}
+    POSTGRES_PASSWORD: ${POSTGRES_PASSWORD:?run the commands of docs/operate/docker.md}
     POSTGRES_INITDB_ARGS: --encoding=UTF8 --locale=C
   networks: [cluster]
   healthcheck:
@@ -165,7 +165,7 @@ services:
     image: grafana/grafana:12.1.0
     restart: unless-stopped
     environment:
-      GF_SECURITY_ADMIN_PASSWORD: ${GRAFANA_PASSWORD:?run the commands of docs/deployment.md}
+      GF_SECURITY_ADMIN_PASSWORD: ${GRAFANA_PASSWORD:?run the commands of docs/operate/docker.md}
       GF_ANALYTICS_REPORTING_ENABLED: 'false'
       GF_ANALYTICS_CHECK_FOR_UPDATES: 'false'
       GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /var/lib/grafana/dashboards/operators.json
@@ -234,7 +234,7 @@ services:
       DATA_DIR: /data
       LOG_LEVEL: ${DEV_LOG_LEVEL:-debug}
       ADMIN_EMAIL: ${ADMIN_EMAIL:-admin@example.com}
-      ADMIN_PASSWORD: ${ADMIN_PASSWORD:?run the commands of docs/deployment.md}
+      ADMIN_PASSWORD: ${ADMIN_PASSWORD:?run the commands of docs/operate/docker.md}
       DATABASE_URL: postgres://config_guardian:${POSTGRES_PASSWORD}@postgres-dev:5432/config_guardian
     volumes:
       - ./apps:/app/apps:ro

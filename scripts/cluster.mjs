@@ -1,6 +1,6 @@
 // `npm run cluster`: three nodes on this machine, each with its own data and its own PostgreSQL, in ./data/cluster.
 // `npm run cluster -- --database`: three replicas without data of their own, which share one PostgreSQL, in ./data/replicas.
-// What is typed here kills, stops, starts and adds nodes; see docs/cluster.md.
+// What is typed here kills, stops, starts and adds nodes; see docs/operate/cluster.md.
 import { join, relative } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as wait } from 'node:timers/promises';

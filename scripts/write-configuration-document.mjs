@@ -1,4 +1,4 @@
-// Writes docs/configuration.md from the table of variables in the build.
+// Writes docs/reference/configuration.md from the table of variables in the build.
 import { writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
@@ -8,4 +8,4 @@ const { configurationDocument } = createRequire(import.meta.url)(
   '../dist/apps/server/src/common/settings/configuration-document.js',
 );
 
-writeFileSync(`${root}docs/configuration.md`, configurationDocument());
+writeFileSync(`${root}docs/reference/configuration.md`, configurationDocument());

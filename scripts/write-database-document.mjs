@@ -1,4 +1,4 @@
-// Writes docs/database.md from the entities of the build.
+// Writes docs/internals/database.md from the entities of the build.
 import { writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
@@ -8,4 +8,7 @@ const require = createRequire(import.meta.url);
 require('reflect-metadata');
 const { databaseDocument } = require('../dist/apps/server/src/database/database-document.js');
 
-writeFileSync(`${root}docs/database.md`, await databaseDocument([`${root}dist/apps/server/src/**/*.entity.js`]));
+writeFileSync(
+  `${root}docs/internals/database.md`,
+  await databaseDocument([`${root}dist/apps/server/src/**/*.entity.js`]),
+);

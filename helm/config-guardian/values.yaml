@@ -32,7 +32,7 @@ replicas:
 
 # embedded: PostgreSQL inside the node; sidecar: beside it in the pod; external: one database for each member, in a Secret of yours.
 # shared: a highly available PostgreSQL of yours for all, which keeps their log too: members are a Deployment without volumes
-# (docs/which-way.md). `members.initial`, `members.renamed`, `replicas`, `storage` and `raftTls` are for the other three.
+# (docs/operate/topologies.md). `members.initial`, `members.renamed`, `replicas`, `storage` and `raftTls` are for the other three.
 database:
   mode: sidecar
   sidecar:
@@ -66,17 +66,17 @@ secret:
   otlpHeaders: ''
 # Whether the Secret has jwt-secrets; without it they are derived from the cluster secret. For a shared database it always has.
 jwtSecrets: false
-# Whether it has password-peppers (docs/authentication.md#limits-on-failed-logins) and security-notices-url (docs/authentication.md#notices-to-users).
+# Whether it has password-peppers (docs/admin/users-and-roles.md#limits-on-failed-logins) and security-notices-url (docs/admin/users-and-roles.md#notices-to-users).
 passwordPeppers: false
 securityNotices: false
-# Whether it has oidc-client-secret (docs/company-account.md; the other OIDC_* are in config) and secrets-keys, without which configs can
-# have no secrets (docs/secrets.md).
+# Whether it has oidc-client-secret (docs/admin/sso.md; the other OIDC_* are in config) and secrets-keys, without which configs can
+# have no secrets (docs/guides/secrets.md).
 oidcClientSecret: false
 secretsKeys: false
 # Whether it has otlp-headers: OTEL_EXPORTER_OTLP_HEADERS, the credential for the receiver of telemetry.
 otlpHeaders: false
 
-# Any variable of docs/configuration.md that is no secret.
+# Any variable of docs/reference/configuration.md that is no secret.
 config:
   LOG_LEVEL: info
 
@@ -92,7 +92,7 @@ raftTls:
 redis: { existingSecret: '', mirror: false }
 
 storage: { size: 10Gi, storageClass: '' }
-# Node takes half of the memory limit and 48 MiB for its heap, and up to 200 MiB beside it (docs/performance.md). With
+# Node takes half of the memory limit and 48 MiB for its heap, and up to 200 MiB beside it (docs/reference/performance.md). With
 # database.mode embedded, PostgreSQL is within the same limit: raise it.
 resources:
   requests: { cpu: 250m, memory: 512Mi }

@@ -1,5 +1,5 @@
 # Files for a service that reads its configs once: the agent writes them before each start, and ends. A CronJob, a Job or a
-# Deployment does the same. docs/from-any-language.md explains it. Replace both images, and `report` by the name of your service.
+# Deployment does the same. docs/clients/agent.md explains it. Replace both images, and `report` by the name of your service.
 apiVersion: batch/v1
 kind: CronJob
 metadata:

@@ -1,4 +1,4 @@
-# The agent beside a service: Kubernetes starts it first, and the service when the files are there. docs/from-any-language.md
+# The agent beside a service: Kubernetes starts it first, and the service when the files are there. docs/clients/agent.md
 # explains it. Replace both images, and `shop` by the name of your service. Its API key is in the Secret shop-api-key.
 apiVersion: apps/v1
 kind: Deployment

@@ -1,4 +1,4 @@
-# Every night a backup into a volume of its own, which keeps the newest 14. docs/backup-and-recovery.md explains it.
+# Every night a backup into a volume of its own, which keeps the newest 14. docs/operate/backup.md explains it.
 # The volume is to be of another storage than those of the nodes. Replace `image` by that of the nodes.
 apiVersion: v1
 kind: PersistentVolumeClaim

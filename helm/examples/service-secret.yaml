@@ -1,5 +1,5 @@
 # External Secrets Operator: a config as a Secret of Kubernetes, for services that take their settings from one. Each member of
-# the config checkout becomes a key of the Secret shop-checkout. docs/from-any-language.md explains it.
+# the config checkout becomes a key of the Secret shop-checkout. docs/clients/agent.md explains it.
 apiVersion: external-secrets.io/v1
 kind: SecretStore
 metadata:

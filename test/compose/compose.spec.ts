@@ -10,7 +10,7 @@ import { compose, fileOf, interpolated, nodes, root } from './compose';
 process.env['PATH'] = `${process.env['PATH']}:/usr/sbin`;
 const withoutHaproxy = installedByGate(withoutTools('haproxy'));
 
-/** What docs/deployment.md makes. */
+/** What docs/operate/docker.md makes. */
 const secrets = {
   CLUSTER_SECRET: 'c'.repeat(48),
   SECRETS_KEYS: `2026:${'k'.repeat(64)}`,
@@ -70,7 +70,7 @@ describe('docker-compose.yml', () => {
     // SECRETS_KEYS is optional, so that an .env from before it still starts.
     const required = Object.keys(secrets).filter((name) => name !== 'SECRETS_KEYS');
     for (const name of required) expect(text).toMatch(new RegExp(`\\$\\{${name}:\\?`));
-    const guide = readFileSync(join(root, 'docs', 'deployment.md'), 'utf8');
+    const guide = readFileSync(join(root, 'docs', 'operate', 'docker.md'), 'utf8');
     for (const name of Object.keys(secrets)) expect(guide).toContain(name);
   });
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 
-const performance = readFileSync('docs/performance.md', 'utf8');
+const performance = readFileSync('docs/reference/performance.md', 'utf8');
 const readme = readFileSync('README.md', 'utf8');
 
 /** The rate of a row, rounded down to two digits. */

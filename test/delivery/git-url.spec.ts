@@ -20,7 +20,7 @@ describeUnless(withoutTools('bash', 'curl', 'git', 'npm'), 'the package, install
     execFileSync('git', ['clone', '--quiet', '--bare', root, repository]);
     await installed.type(`npm install git+file://${repository}`);
     await installed.start('npx config-guardian start');
-    const steps = sessionOf(readFileSync(join(root, 'docs', 'first-session.md'), 'utf8'));
+    const steps = sessionOf(readFileSync(join(root, 'docs', 'clients', 'http-tutorial.md'), 'utf8'));
     const printed = await runSession(steps, { cwd: installed.folder, url: installed.url });
     expect(normalised(printed)).toEqual(normalised(steps.map(({ output }) => output)));
   }, 900_000);

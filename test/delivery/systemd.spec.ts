@@ -28,7 +28,7 @@ function complaintsOf(place: string): readonly string[] {
 }
 
 itUnless(missing, 'the unit for a service with the agent, in the guide, is one that systemd knows', () => {
-  const guide = readFileSync(join('docs', 'from-any-language.md'), 'utf8');
+  const guide = readFileSync(join('docs', 'clients', 'agent.md'), 'utf8');
   const [, text = ''] = /^```ini\n(.*?)^```/ms.exec(guide) ?? [];
   const place = join(mkdtempSync(join(tmpdir(), 'unit-')), 'shop.service');
   writeFileSync(place, text);

@@ -23,7 +23,7 @@ interface Workflow {
 const directory = join('.github', 'workflows');
 /** The one that a guide gives to users is held against the same rules. */
 const documented = join(mkdtempSync(join(tmpdir(), 'workflow-')), 'configs.yml');
-const [, shown = ''] = /^```yaml\n(.*?)^```/ms.exec(readFileSync(join('docs', 'configs-in-git.md'), 'utf8')) ?? [];
+const [, shown = ''] = /^```yaml\n(.*?)^```/ms.exec(readFileSync(join('docs', 'guides', 'gitops.md'), 'utf8')) ?? [];
 writeFileSync(documented, shown);
 afterAll(() => rmSync(dirname(documented), { recursive: true }));
 const files = [...readdirSync(directory).map((name) => join(directory, name)), documented];
@@ -98,7 +98,7 @@ describe('a release', () => {
     expect(attached).toMatch(
       /npm pack && mv \S+ config-guardian\.tgz\n(?:.*\n)*gh release upload .* config-guardian\.tgz /,
     );
-    const [readme, installation] = ['README.md', join('docs', 'installation.md')].map((path) =>
+    const [readme, installation] = ['README.md', join('docs', 'operate', 'install.md')].map((path) =>
       readFileSync(path, 'utf8'),
     );
     for (const guide of [readme, installation]) expect(guide).toContain('npm install ./config-guardian.tgz');

@@ -8,20 +8,20 @@ import { NodeProcess } from '../support/node-process';
 const root = join(__dirname, '..', '..');
 const readme = readFileSync(join(root, 'README.md'), 'utf8');
 
-const firstSession = 'docs/first-session.md';
+const firstSession = 'docs/clients/http-tutorial.md';
 const documents = [
   firstSession,
-  'docs/api-guide.md',
-  'docs/secrets.md',
-  'docs/changesets.md',
-  'docs/environments.md',
-  'docs/configs-in-git.md',
-  'docs/reading.md',
-  'docs/use-it-from-a-service.md',
-  'docs/authentication.md',
-  'docs/webhooks.md',
-  'docs/command-line.md',
-  'docs/requests.md',
+  'docs/clients/http.md',
+  'docs/guides/secrets.md',
+  'docs/guides/changesets.md',
+  'docs/guides/environments.md',
+  'docs/guides/gitops.md',
+  'docs/clients/reading.md',
+  'docs/clients/node.md',
+  'docs/admin/users-and-roles.md',
+  'docs/guides/webhooks.md',
+  'docs/guides/command-line.md',
+  'docs/guides/change-requests.md',
 ];
 /** The guides go on in the shell in which the first session defined its shortcuts and logged in. */
 const beginning = sessionOf(readFileSync(join(root, firstSession), 'utf8')).slice(0, 2);
@@ -44,7 +44,7 @@ describeUnless(lacking, 'the sessions of the documents, one after the other on o
     symlinkSync(join(root, 'dist', 'apps', 'cli', 'cg.js'), join(installed, '.bin', 'cg'));
     node = await NodeProcess.onTestServer(join(directory, 'data'), {
       LOG_LEVEL: 'trace',
-      // The receiver of docs/webhooks.md is on this machine.
+      // The receiver of docs/guides/webhooks.md is on this machine.
       WEBHOOK_ALLOWED_HOSTS: '127.0.0.1',
     });
     await node.start();
@@ -67,8 +67,8 @@ describeUnless(lacking, 'the sessions of the documents, one after the other on o
     expect(normalised(printed)).toEqual(normalised(shown.map(({ output }) => output)));
   });
 
-  itUnless(withoutTools('python3'), 'docs/reading.md: a config is read in Python', async () => {
-    const reading = readFileSync(join(root, 'docs', 'reading.md'), 'utf8');
+  itUnless(withoutTools('python3'), 'docs/clients/reading.md: a config is read in Python', async () => {
+    const reading = readFileSync(join(root, 'docs', 'clients', 'reading.md'), 'utf8');
     const [, program = ''] = /^```python\n(.*?)^```$/ms.exec(reading) ?? [];
     const commands = `
       CREATED=$(api /v1/projects -d '{"name": "snakes"}')
@@ -111,7 +111,7 @@ describeUnless(lacking, 'the sessions of the documents, one after the other on o
 
 describe('the table of dependencies', () => {
   it('names every package of package.json, each once, and no other', () => {
-    const section = readFileSync(join(root, 'docs', 'dependencies.md'), 'utf8');
+    const section = readFileSync(join(root, 'docs', 'internals', 'dependencies.md'), 'utf8');
     const rows = [...section.matchAll(/^\| (`.*?) +\| +(\S.*?) +\|$/gm)];
     const named = rows.flatMap(([, names = '']) => [...names.matchAll(/`([^`]+)`/g)].map(([, name]) => name));
     const { dependencies, optionalDependencies, devDependencies } = JSON.parse(

@@ -11,7 +11,7 @@ import type { RecoveryNode } from './recovery-nodes';
 import { RecoveryCluster, secondsUntil } from './recovery-nodes';
 
 /**
- * How long it takes to come back from each disaster of docs/backup-and-recovery.md, by bringing each about: three nodes with
+ * How long it takes to come back from each disaster of docs/operate/backup.md, by bringing each about: three nodes with
  * their own PostgreSQL, on the disk of the temporary directory. `npm run bench:recovery [-- configs bytes]`
  */
 const [configs = 10_000, bytes = 1_000] = process.argv.slice(2).map(Number);

@@ -7,7 +7,7 @@ import { describeUnless, withoutTools } from '../support/lacking';
 import { NodeProcess } from '../support/node-process';
 
 const root = join(__dirname, '..', '..');
-const guide = join(root, 'docs', 'from-any-language.md');
+const guide = join(root, 'docs', 'clients', 'agent.md');
 const documentedAgent = '127.0.0.1:8016';
 /** Whatever the session has started ends with it. */
 const ending = { commands: "trap 'kill $(jobs -p) 2> /dev/null' EXIT\n", output: '', start: 0, end: 0 };
@@ -16,7 +16,7 @@ const languages = new Set(sessionOf(readFileSync(guide, 'utf8')).flatMap(({ need
 const missing = [...languages].filter((tool) => withoutTools(tool) !== undefined);
 for (const tool of missing) process.stderr.write(`NOT CHECKED: the part for ${tool}: ${withoutTools(tool)}\n`);
 
-describeUnless(withoutTools('bash', 'curl', 'mkfifo'), 'docs/from-any-language.md', () => {
+describeUnless(withoutTools('bash', 'curl', 'mkfifo'), 'docs/clients/agent.md', () => {
   const directory = mkdtempSync(join(tmpdir(), 'from-any-language-'));
   let node: NodeProcess;
 

@@ -69,7 +69,7 @@ describeUnless(withoutTools('bash', 'curl', 'npm'), 'the package', () => {
 
     it('starts a node on which the first session prints what its page shows', async () => {
       await installed.start(start);
-      const steps = sessionOf(readFileSync(join(root, 'docs', 'first-session.md'), 'utf8'));
+      const steps = sessionOf(readFileSync(join(root, 'docs', 'clients', 'http-tutorial.md'), 'utf8'));
       const printed = await runSession(steps, { cwd: installed.folder, url: installed.url });
       expect(normalised(printed)).toEqual(normalised(steps.map(({ output }) => output)));
     });
@@ -86,7 +86,7 @@ describeUnless(withoutTools('bash', 'curl', 'npm'), 'the package', () => {
     });
 
     it('takes migrations back by the command of its guide', async () => {
-      const guide = readFileSync(join(root, 'docs', 'upgrade.md'), 'utf8');
+      const guide = readFileSync(join(root, 'docs', 'operate', 'upgrade.md'), 'utf8');
       const [, command = ''] = /`(node node_modules\/config-guardian\/[^`]* revert)`/.exec(guide) ?? [];
       expect(await installed.type(command)).toMatch(/^Reverted \w+\.$/m);
     });

@@ -14,14 +14,14 @@ import { temporaryDirectory } from '../support/postgres-directory';
 import { RedisServer, withoutRedis } from '../support/redis-server';
 import { adminEmail, adminPassword, logIn, RemoteWorld, unique } from '../support/remote-world';
 
-const documented = readFileSync(join(__dirname, '..', '..', 'docs', 'redis.md'), 'utf8');
+const documented = readFileSync(join(__dirname, '..', '..', 'docs', 'operate', 'redis.md'), 'utf8');
 const exampleProject = '109d5019-f6d1-41e6-8aa3-86a851b49041';
 const [password, readersPassword] = [randomBytes(12).toString('hex'), randomBytes(12).toString('hex')];
 
 /** The rule that the documentation gives for a user, with a password and a project. */
 function ruleOf(user: string, secret: string, projectId = exampleProject): readonly string[] {
   const rule = new RegExp(`^user ${user} (.+)$`, 'm').exec(documented)?.[1];
-  if (rule === undefined) throw new Error(`docs/redis.md has no user ${user}`);
+  if (rule === undefined) throw new Error(`docs/operate/redis.md has no user ${user}`);
   return rule.replace('>...', `>${secret}`).replaceAll(exampleProject, projectId).split(' ');
 }
 

@@ -16,7 +16,7 @@ const root = join(__dirname, '..', '..');
 const textOf = (...path: readonly string[]): string => readFileSync(join(...path), 'utf8');
 
 it('upgrade.md promises it for every release, those before 1.0 too', () => {
-  const [, promised = ''] = textOf(root, 'docs', 'upgrade.md').split('## What is promised\n');
+  const [, promised = ''] = textOf(root, 'docs', 'operate', 'upgrade.md').split('## What is promised\n');
   expect(promised).toMatch(/works with every later one, whatever its number/);
   expect(promised).not.toMatch(/may break|before 1\.0/i);
 });

@@ -43,9 +43,9 @@ describe('a running node', () => {
     rmSync(directory, { recursive: true, force: true });
   });
 
-  it('exports the metrics that docs/monitoring.md lists, and no others', () => {
+  it('exports the metrics that docs/operate/monitoring.md lists, and no others', () => {
     const own = [...text.matchAll(/^# TYPE config_guardian_(\w+) /gm)].map(([, name]) => name);
-    const [, table = ''] = readFileSync('docs/monitoring.md', 'utf8').split('\n## Metrics\n');
+    const [, table = ''] = readFileSync('docs/operate/monitoring.md', 'utf8').split('\n## Metrics\n');
     const listed = [...table.matchAll(/^\| (`.*?) *\|/gm)].flatMap(([, cell = '']) =>
       cell.split(', ').map((name) => name.replaceAll('`', '')),
     );

@@ -7,7 +7,7 @@ import { prepareDatabaseLog } from './open-database-log';
 
 /** The statements of the guide, for a role and a database of this test. */
 function documented(name: string): readonly string[] {
-  const guide = readFileSync(join(process.cwd(), 'docs', 'which-way.md'), 'utf8');
+  const guide = readFileSync(join(process.cwd(), 'docs', 'operate', 'topologies.md'), 'utf8');
   const [, block = ''] = /```sql\n([^`]+)```/.exec(guide) ?? [];
   return block
     .trim()

@@ -17,7 +17,7 @@ describe.each(releaseNames)('what release %s stored in a data directory', (name)
   afterEach(() => node?.kill());
   afterAll(() => directory.remove());
 
-  it('moves whole to replicas that share a database, with a backup as docs/which-way.md says, and back', async () => {
+  it('moves whole to replicas that share a database, with a backup as docs/operate/topologies.md says, and back', async () => {
     const dataDir = join(directory.path, 'data');
     const file = join(directory.path, 'backup.gz');
     release.unpackTo(dataDir);

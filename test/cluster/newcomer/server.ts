@@ -10,7 +10,7 @@ import type { Machine } from './machine';
 import { asRoot, endProcessesOf, root } from './machine';
 import { serviceOf, startScript, variablesIn } from './service';
 
-const installation = 'docs/installation.md';
+const installation = 'docs/operate/install.md';
 
 /** One server of the documents: its account, its address, its files, and the service that runs on it. */
 export class Server {

@@ -5,9 +5,9 @@ import type { NewcomerCluster } from './newcomer-cluster';
 import { root } from './machine';
 import type { Server } from './server';
 
-const backups = 'docs/backup-and-recovery.md';
-const cluster = 'docs/cluster.md';
-const guide = 'docs/first-session.md';
+const backups = 'docs/operate/backup.md';
+const cluster = 'docs/operate/cluster.md';
+const guide = 'docs/clients/http-tutorial.md';
 
 /** Sends one command of the shell to server n. */
 const at = (n: number): string => `URL=https://10.0.0.${n}:8443`;
@@ -21,12 +21,12 @@ export class Session {
   }
 
   makeSecrets(): Promise<string> {
-    return this.type(commandsIn('docs/installation.md', 'mkdir config-guardian-secrets'));
+    return this.type(commandsIn('docs/operate/install.md', 'mkdir config-guardian-secrets'));
   }
 
   async logIn(): Promise<void> {
     await this.type(commandsIn(guide, 'json() {'));
-    await this.type(commandsIn('docs/installation.md', 'log_in() {'));
+    await this.type(commandsIn('docs/operate/install.md', 'log_in() {'));
     await this.type(commandsIn(cluster, 'members() {'));
     this.knowToken();
   }
@@ -47,7 +47,7 @@ export class Session {
   }
 
   read(): Promise<string> {
-    return this.type(commandsIn('docs/installation.md', 'api-key'));
+    return this.type(commandsIn('docs/operate/install.md', 'api-key'));
   }
 
   /** Returns the port in the config at server n, after changing it if `changed` is given. */

@@ -65,7 +65,8 @@ describe('apply --base, in a pipeline', () => {
   });
 
   it('does what the workflow of the guide says: shows a pull request, and applies the merge', async () => {
-    const [, shown = ''] = /^```yaml\n(.*?)^```/ms.exec(readFileSync(join('docs', 'configs-in-git.md'), 'utf8')) ?? [];
+    const [, shown = ''] =
+      /^```yaml\n(.*?)^```/ms.exec(readFileSync(join('docs', 'guides', 'gitops.md'), 'utf8')) ?? [];
     const { jobs } = parse(shown) as { jobs: Record<string, { steps: readonly { run?: string }[] }> };
     const last = (job: string): string => jobs[job]?.steps.at(-1)?.run ?? '';
     const manyOf = (value: number) =>

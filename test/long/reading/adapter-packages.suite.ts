@@ -8,7 +8,7 @@ import { sharedWorld } from '../../support/one-node';
 import { Watching } from '../../support/watching';
 
 const root = join(__dirname, '..', '..', '..');
-const guide = readFileSync(join(root, 'docs', 'use-it-from-a-service.md'), 'utf8');
+const guide = readFileSync(join(root, 'docs', 'clients', 'node.md'), 'utf8');
 const { dependencies, devDependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
 
 /** What an application has already, in the versions that everything is tested with. */

@@ -8,7 +8,7 @@ import { sharedWorld } from '../../support/one-node';
 import { Watching } from '../../support/watching';
 
 const root = join(__dirname, '..', '..', '..');
-const guide = readFileSync(join(root, 'docs', 'use-it-from-a-service.md'), 'utf8');
+const guide = readFileSync(join(root, 'docs', 'clients', 'node.md'), 'utf8');
 
 /** A process that does not end by itself never does; this fails then. */
 const ending = 'timeout 250';

@@ -49,7 +49,7 @@ export async function writeEverywhere(story: Story): Promise<Place> {
   });
   const config = { key: 'login', schemaId: schema.id, content: content() };
   await people.ask('post', `${path}/configs`, config);
-  // A guess that is right, as docs/secrets.md says.
+  // A guess that is right, as docs/guides/secrets.md says.
   await people.ask(
     'put',
     `${path}/configs/login`,

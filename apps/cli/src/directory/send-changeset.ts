@@ -22,7 +22,7 @@ export interface Changeset {
   }[];
 }
 
-/** The limits of the server for one changeset (docs/changesets.md). */
+/** The limits of the server for one changeset (docs/guides/changesets.md). */
 const most = { items: 200, bytes: 4_500_000 };
 
 export async function itemsOf(

@@ -132,5 +132,5 @@ const ways = {
   minority:
     'A restart loads its state from its database again; if that is what differs, remove the node and let it join again, ' +
     'with an empty DATA_DIR, an empty database and another NODE_ID.',
-  'no-majority': 'Restore a backup, or find out which node is right (docs/backup-and-recovery.md).',
+  'no-majority': 'Restore a backup, or find out which node is right (docs/operate/backup.md).',
 } as const;

@@ -5,7 +5,7 @@ import { getMetadataArgsStorage } from 'typeorm';
 import { databaseDocument } from './database-document';
 
 const entityFiles = join(__dirname, '..', '**', '*.entity.ts');
-const committed = join(__dirname, '../../../../docs/database.md');
+const committed = join(__dirname, '../../../../docs/internals/database.md');
 
 const isBelow = (child: unknown, parent: unknown): boolean =>
   typeof child === 'function' && typeof parent === 'function' && child.prototype instanceof parent;

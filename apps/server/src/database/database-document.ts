@@ -14,7 +14,7 @@ default, a sequence or a trigger. Unique and foreign keys are checked at the end
 writes what many commands did. The table \`migrations\` is TypeORM's record of the migrations that were run.
 
 With \`CONSENSUS=database\`, all replicas share these tables. Their log is in tables beside them, whose names begin with \`log_\`
-([design](../libs/database-log/DESIGN.md)).
+([design](../../libs/database-log/DESIGN.md)).
 
 ## Queries
 

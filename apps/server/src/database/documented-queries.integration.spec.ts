@@ -5,10 +5,10 @@ import { aMigratedDatabase } from '../../../../test/support/persisted-node';
 import type { TestDatabase } from '../../../../test/support/postgres';
 import { queryOnce } from '../../../../test/support/postgres-directory';
 
-const document = readFileSync(join(__dirname, '../../../../docs/database.md'), 'utf8');
+const document = readFileSync(join(__dirname, '../../../../docs/internals/database.md'), 'utf8');
 const queries = [...document.matchAll(/^```sql\n(.*?)^```$/gms)].map(([, query = '']) => query);
 
-describe('the queries in docs/database.md', () => {
+describe('the queries in docs/internals/database.md', () => {
   let database: TestDatabase;
   beforeAll(async () => {
     database = await aMigratedDatabase();

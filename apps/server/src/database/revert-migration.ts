@@ -61,6 +61,6 @@ async function refuseFilled({ table, column }: Column, migration: string, runner
   if (filled.length === 0) return;
   throw new DatabaseError(
     `To revert ${migration} would delete what ${table}.${column} holds. Nothing was changed. What the cluster has used ` +
-      'is not taken back: the way back is a backup of before the upgrade (docs/upgrade.md).',
+      'is not taken back: the way back is a backup of before the upgrade (docs/operate/upgrade.md).',
   );
 }

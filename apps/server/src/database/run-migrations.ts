@@ -18,7 +18,7 @@ const withoutRight: ReadonlySet<unknown> = new Set(['42501', '3F000']);
 
 /**
  * Migrates the schema to this build. Migrations of newer builds may have run before: what they add stays empty until
- * the cluster runs at a version that this build refuses (docs/upgrade.md).
+ * the cluster runs at a version that this build refuses (docs/operate/upgrade.md).
  */
 export async function runMigrations(dataSource: DataSource, waitMs = 60_000): Promise<readonly string[]> {
   return changingSchema(dataSource, waitMs, async (executor) => {

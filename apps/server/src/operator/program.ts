@@ -32,7 +32,7 @@ function startCommand(): Command {
     .summary('start a node')
     .description('Starts a node. Its data is in ./data, unless DATA_DIR says otherwise. Ctrl-C or SIGTERM stops it.')
     .addHelpText('after', ['', `Variables, for example ${example}:`, ...variables].join('\n'))
-    .addHelpText('after', '\nAll variables: docs/configuration.md, in the folder of this package.')
+    .addHelpText('after', '\nAll variables: docs/reference/configuration.md, in the folder of this package.')
     .action(async () => (await import('./start.js')).start());
 }
 

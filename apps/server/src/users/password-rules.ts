@@ -7,7 +7,7 @@ import { reject } from '../common/problems/rejected';
 const shortest = 12;
 
 type Name = string | null | undefined;
-/** Names of this service; docs/authentication.md has the list too. */
+/** Names of this service; docs/admin/users-and-roles.md has the list too. */
 const ownNames = ['configguardian', 'config', 'guardian', 'administrator', 'admin'];
 /** A password that contains names needs at least this many other letters. */
 const shortestRest = 4;

@@ -4,7 +4,7 @@ import type { AgentOption } from './agent-options';
 import { agentOptions, fileOption } from './agent-options';
 
 it('are all in the table of the guide, with what --help says of them', () => {
-  const guide = readFileSync(join('docs', 'from-any-language.md'), 'utf8');
+  const guide = readFileSync(join('docs', 'clients', 'agent.md'), 'utf8');
   const shown = [...guide.matchAll(/^\| `(--.*?)` +\| `(CG_\w+)` +\| (.*?) +\|$/gm)].map(([, ...cells]) => cells);
   const all: readonly AgentOption[] = [...Object.values(agentOptions), fileOption];
   expect(shown).toEqual(all.map(({ flag, variable, help }) => [flag, variable, help]));

@@ -10,7 +10,7 @@ const all: readonly Setting<unknown>[] = Object.values(settings);
 
 describe('the configuration reference', () => {
   it('says what the code says: otherwise run npm run docs:configuration', () => {
-    expect(configurationDocument()).toBe(textOf('docs/configuration.md'));
+    expect(configurationDocument()).toBe(textOf('docs/reference/configuration.md'));
   });
 
   it('shows every variable in a section, once', () => {

@@ -6,7 +6,7 @@ const introduction = `# Configuration
 <!-- Generated from the table of variables in the code by \`npm run docs:configuration\`; a test fails when it drifts. -->
 
 A node is configured by its environment alone. Every variable has a default or may be left out.
-[.env.example](../.env.example) lists all of them for copying.
+[.env.example](../../.env.example) lists all of them for copying.
 
 - Each can also be given as \`NAME_FILE\`, the path of a file that holds the value (for secrets that an orchestrator mounts).
   Giving both is refused. An empty variable counts as left out.

@@ -2,7 +2,7 @@ import type { NextFunction, Request, Response } from 'express';
 
 /**
  * Requests that may start in one turn of the event loop. Fewer cost more turns and throughput, more make a turn long;
- * measured with a mixed load at 64 connections, see docs/performance.md.
+ * measured with a mixed load at 64 connections, see docs/reference/performance.md.
  */
 const startsPerTurn = 12;
 
