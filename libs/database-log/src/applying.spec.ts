@@ -1,8 +1,8 @@
 import { RecordingConsumer } from '../../raft-node/test/recording-consumer';
 import { Applying } from './applying';
 
-describe('what a replica applies', () => {
-  it('lets everybody fetch more when there is room again, and not before', async () => {
+describe('Applier', () => {
+  it('wakes all waiting fetches once there is room, and not before', async () => {
     const consumer = new RecordingConsumer();
     const fail = (error: unknown): void => {
       throw error;
@@ -22,7 +22,7 @@ describe('what a replica applies', () => {
     expect(applied).toHaveLength(2);
   });
 
-  it('begins a step with each long command, of which the consumer is told before', async () => {
+  it('starts a new step at each large command, and prepares that command first', async () => {
     const consumer = new RecordingConsumer();
     const applying = new Applying<string>({ consumer, onApplied: () => undefined, fail: () => undefined });
     const [short, long] = [Buffer.alloc(9), Buffer.alloc(600 * 1024)];

@@ -2,11 +2,11 @@ import type { CommittedEntry, LogConsumer } from '@config-guardian/raft-node';
 import { Watermark } from '@config-guardian/raft-node';
 import type { Batch } from './batch';
 
-/** The limit for commands that wait to be applied. Fetching pauses above it, and goes on when half is applied. */
+/** The limit on commands waiting to be applied. Fetching pauses above it and resumes at half of it. */
 const mostBytes = 32 * 1024 ** 2;
-/** The most entries of one step: few enough that the event loop is not blocked for long. */
+/** The maximum number of entries per step, so that the event loop is never blocked for long. */
 const entriesOfStep = 256;
-/** A command of this size or more begins a step of its own, and is prepared one turn of the event loop earlier. */
+/** A command of at least this size starts a new step, and is prepared one event loop turn earlier. */
 const longBytes = 512 * 1024;
 
 interface Part {
@@ -17,14 +17,14 @@ interface Part {
 
 export interface ApplyingParts<Result> {
   readonly consumer: LogConsumer<Result>;
-  /** `results` are those of the entries from index `from` on. */
+  /** `results` belong to the entries starting at index `from`. */
   onApplied(batch: Batch, from: number, results: readonly Result[]): void;
   fail(error: unknown): void;
 }
 
 /**
- * Gives the consumer the committed entries, as fast as it applies them. Each step has its own turn of the event loop,
- * so the state cannot change between a read barrier and the answer.
+ * Passes committed entries to the consumer as fast as it can apply them. Each step runs in its own event loop turn, so
+ * the state cannot change between a read barrier and the response.
  */
 export class Applying<Result> {
   readonly applied: Watermark;
@@ -45,19 +45,19 @@ export class Applying<Result> {
     this.#start();
   }
 
-  /** Resolves when more commands may be added: at once, unless too many wait. */
+  /** Resolves when more commands may be added, which is immediately unless the queue is full. */
   async room(): Promise<void> {
     if (this.#bytes > mostBytes && !this.#isStopped)
       await new Promise<void>((resolve) => this.#waitingForRoom.push(resolve));
   }
 
-  /** Applies nothing more. Resolves when the current step has ended. */
+  /** Stops applying entries. Resolves when the current step has finished. */
   async stop(): Promise<void> {
     this.#isStopped = true;
     this.#waiting = [];
     this.#tellRoom();
-    // The consumer may be waiting until it can write more. That ends only after the log has stopped, so stopping does
-    // not wait for the consumer.
+    // Do not wait for the consumer: it may be blocked on backpressure, which is released only after the log has
+    // stopped.
     await nextTurn();
   }
 
@@ -120,7 +120,8 @@ export class Applying<Result> {
     const last = entries.at(-1)?.index ?? consumer.appliedIndex;
     if (results.length !== entries.length || consumer.appliedIndex !== last)
       throw new Error(
-        `the consumer took ${results.length} of ${entries.length} entries and stands at ${consumer.appliedIndex}, not ${last}`,
+        `the consumer applied ${results.length} of ${entries.length} entries and is at index ` +
+          `${consumer.appliedIndex} instead of ${last}`,
       );
     let at = 0;
     for (const part of parts) {

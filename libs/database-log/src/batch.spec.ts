@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { batchOf, packCommands, unpackCommands } from './batch';
 
-describe('a batch', () => {
-  it('gives back any commands as they were', () => {
+describe('batch encoding', () => {
+  it('round-trips any commands', () => {
     fc.assert(
       fc.property(fc.array(fc.uint8Array({ maxLength: 300 })), (commands) => {
         const unpacked = unpackCommands(packCommands(commands));
@@ -13,10 +13,10 @@ describe('a batch', () => {
     );
   });
 
-  it('is refused when it ends in the middle of a command, or holds another number of them', () => {
+  it('rejects data that is truncated or has the wrong number of commands', () => {
     const packed = packCommands([Buffer.from('one'), Buffer.from('two')]);
-    expect(() => unpackCommands(packed.subarray(0, -1))).toThrow('ends at 14 of 13 bytes');
+    expect(() => unpackCommands(packed.subarray(0, -1))).toThrow('ends at byte 14 of 13');
     const row = ['7', '7', '1', '0', '1', '0', `\\x${packed.toString('hex')}`];
-    expect(() => batchOf(row)).toThrow('2 commands for the indexes 7 to 7');
+    expect(() => batchOf(row)).toThrow('2 commands for indexes 7 to 7');
   });
 });

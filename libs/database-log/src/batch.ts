@@ -1,22 +1,25 @@
 import type { Row } from './prepared-query';
 
-/** The entries that one statement appended: a row of `log_entries`. */
+/** The entries appended by one statement, stored as one row of `log_entries`. */
 export interface Batch {
   readonly first: number;
   readonly last: number;
   readonly id: number;
-  /** The id of the batch before it. It reveals a log that lost its end in a failover and went on with other entries. */
+  /**
+   * The ID of the previous batch. It reveals a log that lost its tail in a failover and continued with different
+   * entries.
+   */
   readonly previous: number;
   readonly term: number;
-  /** Milliseconds since the epoch, by the clock of the database. */
+  /** Milliseconds since the epoch, from the database's clock. */
   readonly at: number;
-  /** Null when the indexes were skipped. */
+  /** Null if these indexes were skipped. */
   readonly commands: readonly Uint8Array[] | null;
 }
 
 const lengthBytes = 4;
 
-/** Writes the length of each command before it. */
+/** Concatenates the commands, each prefixed with its length. */
 export function packCommands(commands: readonly Uint8Array[]): Buffer {
   const bytes = commands.reduce((sum, command) => sum + lengthBytes + command.byteLength, 0);
   const packed = Buffer.allocUnsafe(bytes);
@@ -33,14 +36,14 @@ export function unpackCommands(packed: Buffer): readonly Uint8Array[] {
   const commands: Uint8Array[] = [];
   for (let at = 0; at < packed.byteLength;) {
     const end = at + lengthBytes + packed.readUInt32BE(at);
-    if (end > packed.byteLength) throw new Error(`a command of the log ends at ${end} of ${packed.byteLength} bytes`);
+    if (end > packed.byteLength) throw new Error(`a command in the log ends at byte ${end} of ${packed.byteLength}`);
     commands.push(packed.subarray(at + lengthBytes, end));
     at = end;
   }
   return commands;
 }
 
-/** `row` has the columns that `statements.ts` selects. */
+/** `row` has the columns selected in `statements.ts`. */
 export function batchOf([last, first, id, previous, term, at, data]: Row): Batch {
   const commands = typeof data === 'string' ? unpackCommands(Buffer.from(data.slice(2), 'hex')) : null;
   const batch = {
@@ -54,6 +57,6 @@ export function batchOf([last, first, id, previous, term, at, data]: Row): Batch
   };
   const count = batch.last - batch.first + 1;
   if (commands !== null && commands.length !== count)
-    throw new Error(`the log holds ${commands.length} commands for the indexes ${batch.first} to ${batch.last}`);
+    throw new Error(`the log has ${commands.length} commands for indexes ${batch.first} to ${batch.last}`);
   return batch;
 }

@@ -5,7 +5,7 @@ import { defaultLimits, defaultTiming } from './options';
 import type { Row } from './prepared-query';
 import type { Session } from './session';
 
-/** A server that answers each round when the test decides. */
+/** A fake server whose responses are controlled by the test. */
 function aWorld() {
   const rounds: ((rows: readonly Row[]) => void)[] = [];
   const failures: unknown[] = [];
@@ -19,7 +19,7 @@ function aWorld() {
     timing: defaultTiming,
     limits: defaultLimits,
     room: () => Promise.resolve(),
-    trouble: () => '',
+    describeProblem: () => '',
     fail: (error) => failures.push(error),
   });
   confirming.use(session);
@@ -29,8 +29,8 @@ function aWorld() {
   return { confirming, feed, session, rounds, failures, head };
 }
 
-describe('rounds that confirm reads', () => {
-  it('serve everybody who came before they were sent, and nobody else', async () => {
+describe('ReadConfirmer', () => {
+  it('serves only the reads that arrived before a round was sent', async () => {
     const { confirming, rounds, head } = aWorld();
     const first = confirming.ask(Infinity);
     const settled: string[] = [];
@@ -45,7 +45,7 @@ describe('rounds that confirm reads', () => {
     expect(rounds).toHaveLength(2);
   });
 
-  it('fetch nothing that somebody else has taken while they waited for room', async () => {
+  it('does not fetch entries that arrived while it was waiting for room', async () => {
     const { confirming, feed, session, rounds } = aWorld();
     const fetched = confirming.fetch(session, 101);
     feed.takeFetched([{ first: 101, last: 101, id: 1, previous: 0, term: 1, at: 1, commands: null }]);
@@ -54,7 +54,7 @@ describe('rounds that confirm reads', () => {
     await fetched;
   });
 
-  it('end those whose time is over', async () => {
+  it('rejects reads whose deadline has passed', async () => {
     const { confirming } = aWorld();
     void confirming.ask(Infinity);
     const late = confirming.ask(performance.now());
@@ -62,11 +62,11 @@ describe('rounds that confirm reads', () => {
     await expect(late).rejects.toMatchObject({ code: 'no-leader' });
   });
 
-  it('refuse a pooler that changes sessions, because another session may have other settings', async () => {
+  it('rejects a pooler that switches sessions, because another session may have different settings', async () => {
     const { confirming, rounds, failures, head } = aWorld();
     void confirming.ask(Infinity);
     rounds[0]?.(head(8));
-    await eventually('it has failed', () => failures[0]);
-    expect(String(failures[0])).toMatch('leads through a pooler that changes sessions');
+    await eventually('the failure is reported', () => failures[0]);
+    expect(String(failures[0])).toMatch('points to a pooler that switches sessions');
   });
 });

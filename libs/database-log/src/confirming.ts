@@ -22,42 +22,43 @@ export interface ConfirmingParts {
   readonly shownIndex: number;
   readonly timing: DatabaseLogTiming;
   readonly limits: Pick<DatabaseLogLimits, 'skippedIndexes'>;
-  /** Resolves when the consumer is not too far behind what was fetched. */
+  /** Resolves when the consumer has caught up enough to fetch more. */
   readonly room: () => Promise<void>;
-  /** Why no round can be made now. */
-  readonly trouble: () => string;
+  /** Describes the current connection problem, for error messages. */
+  readonly describeProblem: () => string;
   readonly fail: (error: unknown) => void;
 }
 
 /**
- * The most that one answer should bring: enough to be worth a round trip, but little enough for memory and event loop.
+ * The target size of one response: large enough to be worth a round trip, but small enough for memory and the event
+ * loop.
  */
 const bytesOfAnswer = 4 * 1024 ** 2;
 const [firstRows, mostRows] = [16, 256];
 const headColumns = 6;
 
 /**
- * Confirms the state for all waiting reads with one statement, which also returns new entries. A round counts only for
- * reads that came before it was sent.
+ * Confirms the state for all waiting reads with one statement, which also returns new entries. A round serves only the
+ * reads that arrived before it was sent.
  */
 export class Confirming {
   #waiting: Reader[] = [];
   #isBusy = false;
   #startedAt = -Infinity;
   #rows = firstRows;
-  /** True if the last round brought nothing new. */
+  /** True if the last round returned no new entries. */
   #rests = false;
   #session: Session | undefined;
   #confirmedAt = -Infinity;
 
   constructor(private readonly parts: ConfirmingParts) {}
 
-  /** When the newest successful round was sent, by `performance.now()`. */
+  /** When the latest successful round was sent, from `performance.now()`. */
   get confirmedAt(): number {
     return this.#confirmedAt;
   }
 
-  /** Resolves with an index that includes every write which was acknowledged before this call. */
+  /** Resolves with an index that covers every write acknowledged before this call. */
   ask(deadlineMs: number): Promise<number> {
     return new Promise((resolve, reject) => {
       this.#waiting.push({ deadlineMs, resolve, reject });
@@ -71,14 +72,17 @@ export class Confirming {
   }
 
   /**
-   * Called regularly. Rejects reads whose deadline has passed, and fetches new entries if no read has done so for a
-   * while.
+   * Called periodically. Rejects reads whose deadline has passed, and polls for new entries if no read has done so
+   * recently.
    */
   tick(now: number): void {
     const late = this.#waiting.filter(({ deadlineMs }) => deadlineMs <= now);
     if (late.length > 0) {
       this.#waiting = this.#waiting.filter(({ deadlineMs }) => deadlineMs > now);
-      const error = new LogError('no-leader', `The database did not confirm the read in time${this.parts.trouble()}.`);
+      const error = new LogError(
+        'no-leader',
+        `The database did not confirm the read in time${this.parts.describeProblem()}.`,
+      );
       for (const { reject } of late) reject(error);
     }
     if (now - this.#startedAt >= this.parts.timing.newsMs) this.#start(true);
@@ -107,7 +111,7 @@ export class Confirming {
       this.#confirmedAt = startedAt;
       for (const { resolve } of readers) resolve(index);
     } catch (error) {
-      // These reads still have time, so the next connection serves them.
+      // These reads still have time, so the next connection can serve them.
       this.#waiting.unshift(...readers);
       if (session.lost === undefined || error instanceof LogBehind) this.parts.fail(error);
     }
@@ -127,7 +131,7 @@ export class Confirming {
       }
       const isOther = head.index === known.index && known.batch !== null && known.batch !== head.batch;
       if (head.index < known.index || isOther)
-        throw new LogBehind(`the log has lost what this replica has applied up to ${known.index}`);
+        throw new LogBehind(`the log has lost entries that this replica applied, up to index ${known.index}`);
       this.#rests = head.index === known.index;
       feed.learn(head);
       this.#receiveRows(
@@ -140,16 +144,17 @@ export class Confirming {
     }
   }
 
-  /** Fetches committed entries up to this index, as many as one answer should bring. */
+  /** Fetches one response's worth of committed entries, up to this index. */
   async fetch(session: Session, upTo: number): Promise<void> {
     const { feed, room } = this.parts;
     await room();
     const from = feed.tail.index;
-    // Another round or proposal may have fetched them meanwhile. Then the answer would be empty, as from a trimmed log.
+    // Another round or proposal may have fetched them in the meantime. The empty response would then look like a
+    // trimmed log.
     if (from >= upTo) return;
     const rows = await session.ask(fetchEntries, [from, upTo, this.#rows]);
     if (rows.length === 0 && feed.tail.index === from)
-      throw new LogBehind(`the log no longer holds what follows index ${from}`);
+      throw new LogBehind(`the log no longer contains the entries after index ${from}`);
     this.#receiveRows(rows);
   }
 
@@ -165,12 +170,12 @@ export class Confirming {
     const [index, batch, server, clusterId, pid] = row ?? [];
     if (clusterId !== this.parts.clusterId)
       throw new LogBehind(
-        row === undefined ? 'the log is gone from the database' : 'the database holds another cluster now',
+        row === undefined ? 'the log is missing from the database' : 'the database now belongs to another cluster',
       );
     if (Number(pid) !== session.pid)
       throw new Error(
-        'DATABASE_URL leads through a pooler that changes sessions between transactions. A log in a shared database needs ' +
-          'PostgreSQL itself, or a pooler in session mode.',
+        'DATABASE_URL points to a pooler that switches sessions between transactions. A shared-database log ' +
+          'needs a direct connection to PostgreSQL, or a pooler in session mode.',
       );
     return { index: Number(index), batch: Number(batch), server };
   }

@@ -5,8 +5,8 @@ import { eventually } from '../../../test/support/eventually';
 import { Connections } from './connections';
 import { defaultTiming } from './options';
 
-describe('connections to a database that says nothing', () => {
-  it('are tried again and again, a few at a time', async () => {
+describe('Connections to an unresponsive database', () => {
+  it('retries indefinitely, with a limited number of concurrent attempts', async () => {
     const open = new Set<Socket>();
     let tried = 0;
     const server = createServer((socket) => {
@@ -25,12 +25,12 @@ describe('connections to a database that says nothing', () => {
     });
     connections.start();
     try {
-      await eventually('many were tried', () => tried >= 30);
-      await eventually('those that were given up have ended', () => open.size <= 8);
+      await eventually('many attempts were made', () => tried >= 30);
+      await eventually('abandoned attempts are closed', () => open.size <= 8);
     } finally {
       connections.stop();
       server.close();
     }
-    await eventually('all have ended', () => open.size === 0);
+    await eventually('all sockets are closed', () => open.size === 0);
   });
 });

@@ -5,37 +5,37 @@ import type { Server } from './session';
 import { findBackend } from './statements';
 
 /**
- * What the connections are for, the most urgent first. Proposals wait for the lock of the head. Reads and signs of life
- * must not wait for it, so each has a connection of its own.
+ * The connections' purposes, most urgent first. Proposals wait for the lock on the head row. Reads and heartbeats must
+ * not, so each has its own connection.
  */
 const uses = ['propose', 'confirm', 'live'] as const;
 export type Use = (typeof uses)[number];
 
 const mostAttempts = 8;
-/** The pause between two attempts, as a part of the time that has passed without a connection. */
+/** The delay between attempts, as a fraction of the time spent without a connection. */
 const patience = 0.1;
 
 export interface ConnectionsParts {
   readonly connection: ClientConfig;
   readonly timing: DatabaseLogTiming;
   readonly onOpen: (use: Use, session: Session) => void;
-  /** Called when the connections lead to another primary than before. */
+  /** Called when a connection reaches a different primary than before. */
   readonly onOtherPrimary: () => void;
   readonly onWarning: (message: string) => void;
 }
 
 /**
- * Keeps a connection to the current primary for each use. Failed attempts are repeated at short, fixed intervals, and
- * others begin while one hangs, because after a failover all requests wait for the first connection. Once a connection
- * leads to another server, those to the former one are closed.
+ * Maintains one connection to the current primary for each purpose. After a failover all requests wait for the first
+ * connection, so failed attempts are retried at short, fixed intervals, and new attempts start while earlier ones hang.
+ * Once a connection reaches a different server, the connections to the old one are closed.
  */
 export class Connections {
   readonly #sessions = new Map<Use, Session>();
-  /** The time when each attempt began, the oldest first. */
+  /** The start time of each pending attempt, oldest first. */
   readonly #attempts = new Map<AbortController, number>();
   #server: Server | undefined;
   #timer: NodeJS.Timeout | undefined;
-  /** Since when a connection has been missing or hanging. */
+  /** When a connection first went missing or started to hang. */
   #troubledSince: number | undefined;
   #triedAt = -Infinity;
   #lastError = '';
@@ -43,7 +43,7 @@ export class Connections {
 
   constructor(private readonly parts: ConnectionsParts) {}
 
-  /** Why there is no connection; '' when there is one. */
+  /** The latest connection error, or an empty string while connected. */
   get lastError(): string {
     return this.#lastError;
   }
@@ -75,17 +75,17 @@ export class Connections {
     this.#troubledSince ??= now;
     const { hangMs } = this.parts.timing;
     const isDue = now - this.#triedAt >= Math.max(hangMs / 5, patience * (now - this.#troubledSince));
-    // One attempt for each missing connection, and further ones when these take long. Without any connection, only one
-    // attempt begins at a time, so that the first is not delayed by the others.
+    // Start one attempt per missing connection, and more if those are slow. With no connection at all, start only one
+    // at a time, so that the first is not delayed by the others.
     const wanted = Math.max(missing, isDue ? this.#attempts.size + 1 : 0);
     const atOnce = this.#sessions.size === 0 ? this.#attempts.size + 1 : wanted;
-    // Counted before the loop, because at the limit each new attempt ends an old one.
+    // Counted before the loop, because at the limit each new attempt aborts an old one.
     for (let more = Math.min(wanted, atOnce) - this.#attempts.size; more > 0; more -= 1) this.#attempt(now);
   }
 
   /**
-   * Connections whose statement has had no answer for long. Perhaps there is another primary, and the former one is
-   * gone without closing them.
+   * Connections whose statement has gone unanswered for too long. The primary may have failed over without closing
+   * them.
    */
   get #hanging(): readonly Session[] {
     return [...this.#sessions.values()].filter(({ hangsMs }) => hangsMs > this.parts.timing.hangMs);
@@ -112,7 +112,7 @@ export class Connections {
   #failed(error: string): void {
     if (this.#isStopped) return;
     if (this.#lastError !== error && this.#sessions.size === 0)
-      this.parts.onWarning(`the log has no connection to the database: ${error}`);
+      this.parts.onWarning(`the log cannot connect to the database: ${error}`);
     this.#lastError = error;
   }
 
@@ -125,7 +125,8 @@ export class Connections {
     this.#meet(session.server);
     if (this.#sessions.size === uses.length) await this.#closeForgotten(session);
     const use = uses.find((one) => !this.#sessions.has(one));
-    if (use === undefined || this.#isStopped || session.lost) return session.close(new Error('it is not needed'));
+    if (use === undefined || this.#isStopped || session.lost)
+      return session.close(new Error('the connection is not needed'));
     this.#sessions.set(use, session);
     session.onLost((error) => {
       if (this.#sessions.get(use) === session) this.#sessions.delete(use);
@@ -141,28 +142,28 @@ export class Connections {
     const known = this.#server;
     if (known?.systemId === server.systemId && known.timeline === server.timeline) return;
     this.#server = server;
-    for (const former of this.#sessions.values()) former.close(new Error('another server is the primary now'));
+    for (const former of this.#sessions.values()) former.close(new Error('the primary has changed'));
     if (known !== undefined) this.parts.onOtherPrimary();
   }
 
   /**
-   * Closes connections whose answer will never come. A statement that waits for a standby or a lock is still known to
-   * the server. If it is not, the statement or its answer was lost on the way.
+   * Closes connections that will never get a response. The server still knows about a statement that is waiting for a
+   * standby or a lock. If it does not, the statement or its response was lost in transit.
    */
   async #closeForgotten(session: Session): Promise<void> {
     for (const hanging of this.#hanging) {
       const isWorking = (await session.ask(findBackend, [hanging.pid])).length > 0;
-      if (!isWorking) hanging.close(new Error('it was cut off from the database'));
+      if (!isWorking) hanging.close(new Error('the connection to the database was lost'));
     }
   }
 
   #refusalOf({ isStandby, server }: Session): string | undefined {
     if (this.#isStopped) return 'the log is stopped';
-    if (isStandby) return 'DATABASE_URL leads to a standby, which takes no writes';
+    if (isStandby) return 'DATABASE_URL points to a standby, which does not accept writes';
     const isFormer = this.#server?.systemId === server.systemId && this.#server.timeline > server.timeline;
-    return isFormer ? 'DATABASE_URL leads to a former primary: another server has taken its place' : undefined;
+    return isFormer ? 'DATABASE_URL points to a former primary: another server has replaced it' : undefined;
   }
 }
 
-/** The form in which `log_head` stores it. */
+/** Formats a server's identity as `log_head` stores it. */
 export const nameOf = ({ systemId, timeline }: Server): string => `${systemId}/${timeline}`;

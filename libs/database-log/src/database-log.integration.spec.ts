@@ -13,13 +13,13 @@ describeReplicatedLog('three replicas on one PostgreSQL', async (count) => {
   };
 });
 
-describe('a log in a shared database', () => {
+describe('DatabaseLog', () => {
   let world: ReplicaWorld;
   beforeEach(async () => (world = await ReplicaWorld.with(2)));
   afterEach(() => world.close());
   const both = (): [TestReplica, TestReplica] => world.replicas as [TestReplica, TestReplica];
 
-  it('goes on where the state of a replica stands, also in the middle of what one statement wrote', async () => {
+  it("resumes from a replica's applied index, even in the middle of a batch", async () => {
     const [one] = both();
     const proposed = await Promise.all(['a', 'b', 'c', 'd'].map((text) => one.propose(text)));
     const third = new TestReplica('replica-3', world.database.url);
@@ -28,7 +28,7 @@ describe('a log in a shared database', () => {
     expect(third.consumer.commands).toEqual(['c', 'd']);
   });
 
-  it('never takes the time back, even when the clock of the database does', async () => {
+  it("never moves time backward, even if the database's clock does", async () => {
     const [one] = both();
     const later = Date.now() + 3_600_000;
     await world.query('UPDATE log_head SET last_at = $1', [later]);
@@ -36,39 +36,39 @@ describe('a log in a shared database', () => {
     expect(one.consumer.times.at(-1)).toBe(later);
   });
 
-  it('skips indexes when another server has become the primary, on every replica the same', async () => {
+  it('skips indexes after a failover, identically on every replica', async () => {
     const [one, two] = both();
     const { index: before } = await one.propose('before');
     await world.query("UPDATE log_head SET server = 'another/1'");
     const { index } = await two.propose('after');
     expect(index).toBeGreaterThan(before + 4_096);
     expect(index).toBeLessThan(before + 65_536);
-    await world.until('both are there', () => one.consumer.appliedIndex === index);
+    await world.until('both have caught up', () => one.consumer.appliedIndex === index);
     expect(one.consumer.commands).toEqual(['before', 'after']);
     expect([one.behind, two.behind]).toEqual([[], []]);
   });
 
-  it('tells a replica to load its state again when a failover lost what it has applied', async () => {
+  it('tells a replica to reload its state when a failover lost entries that it applied', async () => {
     const [one, two] = both();
     const { index: kept } = await one.propose('kept');
     const [head] = await world.query('SELECT last_index, last_batch, previous_index, previous_batch FROM log_head');
     const { index: lost } = await one.propose('lost');
-    await world.until('both have it', () => two.consumer.appliedIndex === lost);
-    // Puts the log back to what the standby had, which is now the primary.
+    await world.until('both have applied it', () => two.consumer.appliedIndex === lost);
+    // Roll the log back to what the standby, now the primary, had received.
     await world.query(
       `WITH gone AS (DELETE FROM log_entries WHERE last_index > $1)
         UPDATE log_head SET last_index = $1, last_batch = $2, previous_index = $3, previous_batch = $4, server = 'former/1'`,
       [kept, head?.['last_batch'], head?.['previous_index'], head?.['previous_batch']],
     );
     await world.until('both have noticed', () => one.behind.length + two.behind.length === 2);
-    expect(one.behind[0]).toMatch(/lost what this replica has applied/);
+    expect(one.behind[0]).toMatch(/lost entries that this replica applied/);
     const again = new TestReplica('replica-3', world.database.url, { shownIndex: lost });
     world.replicas.push(again);
     await again.start(kept);
     expect((await again.propose('new')).index).toBeGreaterThan(lost);
   });
 
-  it('tells a replica to load its state again when the log was trimmed further than it had come', async () => {
+  it('tells a replica to reload its state when the log was trimmed past its position', async () => {
     const [one] = both();
     const { index } = await one.propose('old');
     await one.propose('new');
@@ -76,10 +76,12 @@ describe('a log in a shared database', () => {
     const late = new TestReplica('replica-3', world.database.url);
     world.replicas.push(late);
     await expect(late.start(index - 1)).rejects.toMatchObject({ code: 'no-leader' });
-    expect(late.behind).toEqual([expect.stringMatching(/^the log begins at \d+, and this replica has applied up to/)]);
+    expect(late.behind).toEqual([
+      expect.stringMatching(/^the log starts at \d+, but this replica has applied only up to/),
+    ]);
   });
 
-  it('takes no answer for safe that came with a warning, as when the wait for a standby is cancelled', async () => {
+  it('distrusts a commit that came with a warning, as when the wait for a standby is cancelled', async () => {
     const [one] = both();
     await world.query(`CREATE TABLE warned (backend integer);
       CREATE FUNCTION warn_once() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
@@ -91,20 +93,20 @@ describe('a log in a shared database', () => {
       END $$;
       CREATE TRIGGER warn_once AFTER INSERT ON log_entries EXECUTE FUNCTION warn_once()`);
     const { index } = await one.propose('doubted');
-    // The first attempt was committed in spite of the warning, so it counts, whether or not there was time for a second.
+    // The first attempt was committed despite the warning, so it counts whether or not there was time for a second.
     expect(one.consumer.entries.find((entry) => entry.index === index)?.data?.toString()).toBe('doubted');
-    // The connection that brought the answer is given up, and with it the answer.
+    // The connection that delivered the response is closed, and the response is discarded.
     const backends = () => world.query('SELECT pid FROM pg_stat_activity JOIN warned ON backend = pid');
-    await eventually('its connection is closed', async () => (await backends()).length === 0);
+    await eventually('the connection is closed', async () => (await backends()).length === 0);
     expect(await world.query('SELECT count(*)::integer AS count FROM warned')).toEqual([{ count: 1 }]);
     await expect(one.log.readIndex()).resolves.toBeGreaterThanOrEqual(index);
   });
 
-  it('lets another replica lead when the leader is gone without a word', async () => {
+  it('elects another replica when the leader disappears without notice', async () => {
     const [one, two] = both();
     await world.until('one leads', () => one.log.status().role === 'leader');
     const { term } = one.log.status();
-    // Behaves as if the process of this replica had died: it has no connections, and makes no new ones.
+    // Simulate a crash of this replica: it has no connections and opens no new ones.
     await world.query('REVOKE ALL ON SCHEMA public FROM PUBLIC');
     await world.query("UPDATE log_replicas SET backend = 0, beats = beats + 1 WHERE node_id = 'replica-1'");
     await one.log.stop();
@@ -113,7 +115,7 @@ describe('a log in a shared database', () => {
     expect(two.log.status().members.map(({ nodeId }) => nodeId)).toEqual(['replica-2']);
   });
 
-  it('passes the lease to a replica that is about to start, and refuses one that does not come', async () => {
+  it('transfers the lease to a replica that is about to start, and fails if the replica never appears', async () => {
     const [one, two] = both();
     const passed = one.log.transferLeadership('replica-3', { deadlineMs: performance.now() + patienceMs });
     const third = await world.add('replica-3');
@@ -124,22 +126,22 @@ describe('a log in a shared database', () => {
     await expect(late).rejects.toMatchObject({ code: 'refused', reason: 'not-a-voter' });
   });
 
-  it('refuses a second replica of the same name while the first lives', async () => {
+  it('rejects a second replica with the same node ID while the first is alive', async () => {
     const twin = new TestReplica('replica-1', world.database.url);
     world.replicas.push(twin);
     await expect(twin.start()).rejects.toThrow(
-      'NODE_ID: another replica that calls itself replica-1 works on this database. Give each a NODE_ID of its own',
+      'NODE_ID: another replica named replica-1 is using this database. Give each replica its own NODE_ID',
     );
   });
 
-  it('carries questions of replicas to each other, and the answers', async () => {
+  it('carries requests and responses between replicas', async () => {
     const answer = (method: string, body: Uint8Array): Promise<Uint8Array> =>
       method === 'echo'
         ? Promise.resolve(Buffer.concat([Buffer.from('heard '), body]))
         : Promise.reject(new PeerError('unknown', `no ${method} here`));
     await world.add('replica-3', { answer });
     const [one] = both();
-    await world.until('it is known', () => one.log.peers.some(({ nodeId }) => nodeId === 'replica-3'));
+    await world.until('the new replica is visible', () => one.log.peers.some(({ nodeId }) => nodeId === 'replica-3'));
     const asked = Array.from({ length: 20 }, (_, n) =>
       one.log.request('replica-3', 'echo', Buffer.from(`"${n}" \\ é`), 60_000),
     );
@@ -150,7 +152,7 @@ describe('a log in a shared database', () => {
     });
   });
 
-  it('loses no proposal when its connections are cut, and applies each at least once', async () => {
+  it('applies every proposal at least once when connections are terminated', async () => {
     const [one, two] = both();
     const texts = Array.from({ length: 400 }, (_, n) => `cut ${n}`);
     const proposed = [];
@@ -162,7 +164,7 @@ describe('a log in a shared database', () => {
     }
     expect(new Set((await Promise.all(proposed)).map(({ index }) => index)).size).toBe(texts.length);
     await one.log.readIndex();
-    await world.until('both are there', () => one.consumer.appliedIndex === two.consumer.appliedIndex);
+    await world.until('both have caught up', () => one.consumer.appliedIndex === two.consumer.appliedIndex);
     expect(new Set(one.consumer.commands)).toEqual(new Set(texts));
     expect(one.consumer.commands).toEqual(two.consumer.commands);
   });

@@ -32,18 +32,18 @@ export interface DatabaseLogParts {
   readonly identity: LogIdentity;
 }
 
-/** What runs between `start` and `stop`. */
+/** The components that exist between `start` and `stop`. */
 interface Running<Result> {
   readonly feed: Feed;
-  readonly applying: Applying<Result>;
-  readonly confirming: Confirming;
-  readonly proposing: Proposing<Result>;
+  readonly applier: Applying<Result>;
+  readonly confirmer: Confirming;
+  readonly proposer: Proposing<Result>;
 }
 
 const tickMs = 50;
 const trimEveryMs = 5_000;
 
-/** A replica that shares its log with others in one PostgreSQL: see DESIGN.md. */
+/** A replicated log that is stored in a PostgreSQL database shared by all replicas. See DESIGN.md. */
 export class DatabaseLog<Result> implements ReplicatedLog<Result> {
   readonly identity: LogIdentity;
   readonly member: string;
@@ -55,7 +55,7 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
   #phase: 'opened' | 'serving' | 'stopping' | 'ended' = 'opened';
   #ticks: NodeJS.Timeout | undefined;
   #stopped: Promise<void> | undefined;
-  /** Indexes up to which the tables contain the state, with the time since when they do. */
+  /** Indexes up to which the tables contain the state, each with the time at which that was reached. */
   #released: { readonly index: number; readonly at: number }[] = [];
   #trimmedAt = 0;
 
@@ -65,10 +65,10 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
     this.identity = identity;
     this.member = memberId(identity.nodeId, identity.incarnation);
     this.#paces = {
-      // The limit is low, because several processes share a machine: all its cores can be busy while each event loop is
-      // mostly idle.
+      // The threshold is low because several processes may share a machine, whose cores can all be busy while each
+      // event loop is mostly idle.
       reads: new Pace(timing.gatherMs, 0.1),
-      // A proposal also waits for disks and locks, so a pause delays it by more than it saves.
+      // A proposal also waits for disks and locks, so at a lower threshold the pause would cost more than it saves.
       proposals: new Pace(timing.paceMs, 0.5),
     };
     this.#connections = new Connections({
@@ -83,8 +83,8 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
       member: this.member,
       replica: options.replica,
       timing,
-      // 0 while the state is being loaded, so that the log keeps everything.
-      appliedIndex: () => this.#running?.applying.applied.value ?? 0,
+      // 0 while the state is loading, so that the log is not trimmed.
+      appliedIndex: () => this.#running?.applier.applied.value ?? 0,
       isAble: () => this.#phase === 'serving',
       durable: () => this.#connections.get('propose'),
       onPeer,
@@ -94,45 +94,46 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
   }
 
   async start(consumer: LogConsumer<Result>): Promise<void> {
-    if (this.#phase !== 'opened' || this.#running !== undefined) throw stoppedError('The log was started before.');
+    if (this.#phase !== 'opened' || this.#running !== undefined)
+      throw stoppedError('The log has already been started.');
     const { timing, limits, identity, options } = this.parts;
     const fail = (error: unknown): void => this.#fail(error);
-    const trouble = (): string => this.#trouble();
-    const applying = new Applying<Result>({
+    const describeProblem = (): string => this.#trouble();
+    const applier = new Applying<Result>({
       consumer,
-      onApplied: (batch, from, results) => proposing.settle(batch, from, results),
+      onApplied: (batch, from, results) => proposer.settle(batch, from, results),
       fail,
     });
-    const feed = new Feed(consumer.appliedIndex, (batch, from) => applying.add(batch, from));
-    const shared = { feed, clusterId: identity.clusterId, timing, limits, trouble, fail };
-    const confirming = new Confirming({ ...shared, room: () => applying.room(), shownIndex: options.shownIndex ?? 0 });
-    const proposing = new Proposing<Result>({
+    const feed = new Feed(consumer.appliedIndex, (batch, from) => applier.add(batch, from));
+    const shared = { feed, clusterId: identity.clusterId, timing, limits, describeProblem, fail };
+    const confirmer = new Confirming({ ...shared, room: () => applier.room(), shownIndex: options.shownIndex ?? 0 });
+    const proposer = new Proposing<Result>({
       ...shared,
       pace: this.#paces.proposals,
-      fetch: (session, upTo) => confirming.fetch(session, upTo),
+      fetch: (session, upTo) => confirmer.fetch(session, upTo),
     });
-    this.#running = { feed, applying, confirming, proposing };
+    this.#running = { feed, applier, confirmer, proposer };
     for (const use of ['propose', 'confirm'] as const) {
       const session = this.#connections.get(use);
       if (session) this.#use(use, session);
     }
     this.#ticks = setInterval(() => this.#tick(), tickMs);
     this.#ticks.unref();
-    await applying.applied.untilReached(await confirming.ask(Infinity));
+    await applier.applied.untilReached(await confirmer.ask(Infinity));
     await this.#replicas.requireOwnName();
-    if (this.#phase !== 'opened') throw stoppedError('The log was stopped while it started.');
+    if (this.#phase !== 'opened') throw stoppedError('The log was stopped during startup.');
     this.#phase = 'serving';
-    // After the second sign of life a replica that is alone holds the lease, so it leads from the start.
+    // A lone replica holds the lease after its second heartbeat, so it is the leader from the start.
     await this.#replicas.beat();
     await this.#replicas.beat();
   }
 
   propose(data: Uint8Array, { deadlineMs }: WaitOptions = {}): Promise<Proposed<Result>> {
-    return this.#serving(({ proposing }) => proposing.propose(data, deadlineMs ?? performance.now() + defaultWaitMs));
+    return this.#serving(({ proposer }) => proposer.propose(data, deadlineMs ?? performance.now() + defaultWaitMs));
   }
 
   readIndex({ deadlineMs }: WaitOptions = {}): Promise<number> {
-    return this.#serving(({ confirming }) => confirming.ask(deadlineMs ?? performance.now() + defaultWaitMs));
+    return this.#serving(({ confirmer }) => confirmer.ask(deadlineMs ?? performance.now() + defaultWaitMs));
   }
 
   get gatherMs(): number {
@@ -140,11 +141,11 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
   }
 
   changeMembership(): Promise<void> {
-    const reason = 'Replicas that share a database belong to the cluster as long as they run.';
+    const reason = 'Membership cannot be changed: replicas that share a database are members for as long as they run.';
     return Promise.reject(new LogError('refused', reason, 'no-change'));
   }
 
-  /** Passes the lease on. */
+  /** Transfers the lease. */
   transferLeadership(to: string | null, { deadlineMs }: WaitOptions = {}): Promise<void> {
     return this.#serving(() => this.#replicas.transfer(to, deadlineMs ?? performance.now() + defaultWaitMs));
   }
@@ -157,8 +158,8 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
     const last = this.#released.at(-1);
     const now = performance.now();
     if (last !== undefined && now - last.at < trimEveryMs) return;
-    // Keeps only the newest position that is old enough. A replica without the lease trims nothing, so its list would
-    // grow.
+    // Keep only the newest position that is old enough to trim. A replica without the lease never trims, so its list
+    // would otherwise keep growing.
     while (this.#released[1] && now - this.#released[1].at >= this.parts.timing.keptMs) this.#released.shift();
     this.#released.push({ index, at: now });
   }
@@ -166,21 +167,21 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
   /** Sends a request to another replica. Rejects with a PeerError. */
   request(nodeId: string, method: string, body: Uint8Array, timeoutMs: number): Promise<Uint8Array> {
     const other = this.#replicas.others.find(({ identity }) => identity.nodeId === nodeId);
-    if (other === undefined) return Promise.reject(new PeerError('unreachable', `no replica ${nodeId} lives`));
+    if (other === undefined) return Promise.reject(new PeerError('unreachable', `replica ${nodeId} is not running`));
     return this.#messages.ask(other.member, method, body, timeoutMs);
   }
 
-  /** The other replicas that live. */
+  /** The other live replicas. */
   get peers(): readonly PeerIdentity[] {
     return this.#replicas.others.map((replica) => this.#replicas.peerOf(replica));
   }
 
   status(): LogStatus {
-    const { feed, applying, proposing } = this.#running ?? {};
+    const { feed, applier, proposer } = this.#running ?? {};
     return statusOf(this.identity, this.#replicas, {
       lastIndex: feed?.tail.index ?? 0,
-      appliedIndex: applying?.applied.value ?? 0,
-      pendingProposals: proposing?.size ?? 0,
+      appliedIndex: applier?.applied.value ?? 0,
+      pendingProposals: proposer?.size ?? 0,
     });
   }
 
@@ -195,12 +196,12 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
 
   #use(use: Use, session: Session): void {
     if (use === 'propose') {
-      this.#running?.proposing.use(session);
-      // After a failover a change needs both connections, and the first is there well before the second.
-      if (!this.#connections.get('confirm')) this.#running?.confirming.use(session);
-    } else if (use === 'confirm') this.#running?.confirming.use(session);
+      this.#running?.proposer.use(session);
+      // A write needs both connections, and after a failover this one opens well before the other, so use it for both.
+      if (!this.#connections.get('confirm')) this.#running?.confirmer.use(session);
+    } else if (use === 'confirm') this.#running?.confirmer.use(session);
     else {
-      // Signs of life and messages need not survive a crash, so nothing waits for their commits.
+      // Heartbeats and messages need not survive a crash, so their commits are asynchronous.
       session.run('SET synchronous_commit = off').catch(nothing);
       this.#replicas.use(session);
       void this.#messages.use(session);
@@ -210,12 +211,12 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
   #tick(): void {
     const now = performance.now();
     for (const pace of Object.values(this.#paces)) pace.tick();
-    this.#running?.proposing.tick(now);
-    this.#running?.confirming.tick(now);
+    this.#running?.proposer.tick(now);
+    this.#running?.confirmer.tick(now);
     if (now - this.#trimmedAt > trimEveryMs) void this.#trim(now);
   }
 
-  /** Removes entries that every living replica has applied, and that the tables have contained for long enough. */
+  /** Deletes entries that every live replica has applied and that have been in the tables for long enough. */
   async #trim(now: number): Promise<void> {
     this.#trimmedAt = now;
     const old = this.#released.filter(({ at }) => now - at >= this.parts.timing.keptMs);
@@ -244,18 +245,18 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
       const wasServing = this.#phase === 'serving';
       this.#phase = 'stopping';
       const endsAt = performance.now() + this.parts.limits.stopMs;
-      while (wasServing && (this.#running?.proposing.size ?? 0) > 0 && performance.now() < endsAt) await pause();
+      while (wasServing && (this.#running?.proposer.size ?? 0) > 0 && performance.now() < endsAt) await pause();
       await Promise.race([this.#replicas.leave(), pause(endsAt - performance.now())]);
     }
     this.#end(stoppedError('The log is stopped.'));
-    await this.#running?.applying.stop();
+    await this.#running?.applier.stop();
   }
 
   #end(error: LogError): void {
     this.#phase = 'ended';
     clearInterval(this.#ticks);
-    this.#running?.proposing.end(error);
-    this.#running?.confirming.end(error);
+    this.#running?.proposer.end(error);
+    this.#running?.confirmer.end(error);
     this.#replicas.end();
     this.#messages.end();
     this.#connections.stop();
@@ -265,13 +266,13 @@ export class DatabaseLog<Result> implements ReplicatedLog<Result> {
     if (this.#phase === 'ended') return;
     const { onBehind, onFatal } = this.parts.options;
     if (error instanceof LogBehind) {
-      this.#end(new LogError('no-leader', 'This replica loads its state again.'));
+      this.#end(new LogError('no-leader', 'This replica is reloading its state.'));
       onBehind(error.message);
     } else {
-      this.#end(stoppedError('The log has failed and the process is ending.'));
+      this.#end(stoppedError('The log has failed and the process is exiting.'));
       onFatal(error instanceof Error ? error : new Error(String(error)));
     }
-    void this.#running?.applying.stop();
+    void this.#running?.applier.stop();
   }
 }
 
@@ -283,6 +284,6 @@ const pause = (ms = 5): Promise<void> =>
   });
 
 const refuse = (method: string): Promise<Uint8Array> =>
-  Promise.reject(new PeerError('unknown-method', `nobody answers ${method}`));
+  Promise.reject(new PeerError('unknown-method', `no handler for ${method}`));
 
 const stoppedError = (message: string): LogError => new LogError('stopped', message);

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import type { Batch } from './batch';
 import { Feed, LogBehind } from './feed';
 
-/** Consecutive batches of these lengths, after index 100. */
+/** Builds consecutive batches of these lengths, starting after index 100. */
 function aLog(lengths: readonly number[]): readonly Batch[] {
   const batches: Batch[] = [];
   for (const [at, length] of lengths.entries()) {
@@ -18,8 +18,8 @@ function aFeed(index: number): { readonly feed: Feed; readonly taken: [number, n
   return { feed: new Feed(index, ({ last }, from) => taken.push([from, last])), taken };
 }
 
-describe('the feed of a replica', () => {
-  it('takes every index once and in order, whoever appended what, and whatever is fetched twice', () => {
+describe('Feed', () => {
+  it('delivers every index once and in order, whichever replica appended it and however often it is fetched', () => {
     const steps = fc.array(fc.record({ isOwn: fc.boolean(), from: fc.nat(40), count: fc.nat(9) }), { maxLength: 30 });
     const lengths = fc.array(fc.integer({ min: 1, max: 5 }), { minLength: 1, maxLength: 20 });
     fc.assert(
@@ -42,13 +42,13 @@ describe('the feed of a replica', () => {
     );
   });
 
-  it('tells a log that begins too late, or that goes on from another end', () => {
+  it('detects a log that starts too late or has diverged', () => {
     const [one, two, three] = aLog([2, 2, 2]) as [Batch, Batch, Batch];
     expect(() => aFeed(100).feed.takeFetched([two])).toThrow(LogBehind);
     const { feed } = aFeed(100);
     feed.takeFetched([one, two]);
     expect(() => feed.takeFetched([{ ...three, previous: 9 }])).toThrow(
-      'the log has lost what this replica has applied',
+      'the log has lost entries that this replica applied',
     );
     expect(() => feed.takeFetched([{ ...three, first: two.last }])).toThrow(LogBehind);
   });

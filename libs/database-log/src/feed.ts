@@ -1,26 +1,26 @@
 import type { Batch } from './batch';
 
-/** The log does not continue what this replica has applied, so the state has to be loaded again. */
+/** The log does not continue from this replica's applied index, so the state must be reloaded. */
 export class LogBehind extends Error {
   override readonly name = 'LogBehind';
 }
 
-/** The last entry that was taken. The next batch has to follow it. */
+/** The last entry that was delivered. The next batch must follow it. */
 export interface Tail {
   readonly index: number;
-  /** Null while only the index is known, which is all that the tables tell. */
+  /** The batch ID. Null while only the index is known, because the tables do not record the batch. */
   readonly batch: number | null;
 }
 
-/** Puts batches into their order, each once, whether this replica appended or fetched them. They must be committed. */
+/** Delivers committed batches in order and exactly once, whether this replica appended them or fetched them. */
 export class Feed {
   #tail: Tail;
-  /** Batches of this replica that wait for earlier ones, by the id of the batch before them. */
+  /** This replica's own batches that are waiting for earlier ones, keyed by the previous batch's ID. */
   readonly #held = new Map<number, Batch>();
 
   constructor(
     index: number,
-    /** `from` is the first index of the batch that was not taken yet. */
+    /** `from` is the batch's first index that has not been delivered yet. */
     private readonly onBatch: (batch: Batch, from: number) => void,
   ) {
     this.#tail = { index, batch: null };
@@ -30,21 +30,21 @@ export class Feed {
     return this.#tail;
   }
 
-  /** Completes the tail with the id of its batch, if the log ends at the same index. */
+  /** Fills in the tail's batch ID if the log ends at the same index. */
   learn({ index, batch }: { readonly index: number; readonly batch: number }): void {
     if (this.#tail.batch !== null || this.#tail.index !== index) return;
     this.#tail = { index, batch };
     this.#takeHeld();
   }
 
-  /** Takes a batch that this replica appended, once all earlier ones are here. */
+  /** Adds a batch that this replica appended. It is delivered once all earlier batches have been. */
   offer(batch: Batch): void {
     if (batch.last <= this.#tail.index) return;
     this.#held.set(batch.previous, batch);
     this.#takeHeld();
   }
 
-  /** Takes batches that were fetched: in order and without gaps. Throws LogBehind if they do not follow the tail. */
+  /** Adds fetched batches, which must be in order and without gaps. Throws LogBehind if they do not follow the tail. */
   takeFetched(batches: readonly Batch[]): void {
     for (const batch of batches) {
       if (batch.last <= this.#tail.index) continue;
@@ -57,9 +57,9 @@ export class Feed {
   #requireNext({ first, previous }: Batch): void {
     const { index, batch } = this.#tail;
     if (first > index + 1)
-      throw new LogBehind(`the log begins at ${first}, and this replica has applied up to ${index}`);
+      throw new LogBehind(`the log starts at ${first}, but this replica has applied only up to ${index}`);
     if (batch !== null && (first !== index + 1 || previous !== batch))
-      throw new LogBehind(`the log has lost what this replica has applied up to ${index}`);
+      throw new LogBehind(`the log has lost entries that this replica applied, up to index ${index}`);
   }
 
   #append(batch: Batch): void {

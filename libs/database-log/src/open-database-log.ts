@@ -11,8 +11,8 @@ import { beginLog, readHead } from './statements';
 import { createTables, tablesFormat } from './tables';
 
 /**
- * Opens the log that all replicas on this database share, and creates its tables if they are missing. Rejects when the
- * database cannot be reached. Call `start` next.
+ * Opens the log that all replicas on this database share, creating its tables if needed. Rejects if the database cannot
+ * be reached. Call `start` next.
  */
 export async function openDatabaseLog<Result>(options: DatabaseLogOptions): Promise<DatabaseLog<Result>> {
   const timing = { ...defaultTiming, ...options.timing };
@@ -23,12 +23,11 @@ export async function openDatabaseLog<Result>(options: DatabaseLogOptions): Prom
   return new DatabaseLog<Result>({ options, timing, limits, identity });
 }
 
-/** The limit for connecting. The caller has just used the database, so this is rarely reached. */
+/** The caller has just used the database, so this timeout is rarely reached. */
 const patienceMs = 60_000;
 
 /**
- * Creates the tables of the log, completes an interrupted replacement of the log, and returns to which cluster the log
- * belongs and where it ends.
+ * Creates the log's tables and completes any interrupted log replacement. Returns the log's cluster ID and last index.
  */
 export async function prepareDatabaseLog(
   connection: ClientConfig,
@@ -43,7 +42,7 @@ export async function prepareDatabaseLog(
     const [[format, found, lastIndex] = []] = await session.ask(readHead, []);
     if (Number(format) !== tablesFormat)
       throw new Error(
-        `The log in this database has format ${format}, and this build knows ${tablesFormat}: start a newer build.`,
+        `The log in this database has format ${format}, but this build supports format ${tablesFormat}. Start a newer build.`,
       );
     return { clusterId: String(found), lastIndex: Number(lastIndex) };
   } finally {

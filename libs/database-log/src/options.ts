@@ -1,33 +1,38 @@
 import type { PeerIdentity } from '@config-guardian/raft-node';
 import type { ClientConfig } from 'pg';
 
-/** What a replica tells the others about itself. */
+/** The details that a replica publishes to the others. */
 export type ReplicaIdentity = Pick<PeerIdentity, 'nodeId' | 'apiAddress' | 'version' | 'clusterVersion'>;
 
 export interface DatabaseLogOptions {
-  /** The database that all replicas share. It must lead to the primary itself, not to a pooler in transaction mode. */
+  /** The database that all replicas share. Must point to the primary itself, not to a pooler in transaction mode. */
   readonly connection: ClientConfig;
   readonly replica: ReplicaIdentity;
-  /** The cluster whose state the tables contain. It decides whether an interrupted restore is completed or undone. */
+  /**
+   * The ID of the cluster whose state is in the tables. It determines whether an interrupted restore is completed or
+   * undone.
+   */
   readonly clusterOfTables?: string | null;
-  /** An index that this process has shown to clients. The log gives only larger ones from now on. */
+  /** The highest index that this process has exposed to clients. The log issues only higher ones from now on. */
   readonly shownIndex?: number;
-  /** Answers a request of another replica, which receives the code and message of a PeerError. */
+  /** Handles a request from another replica. If it throws a PeerError, the caller receives its code and message. */
   readonly answer?: (method: string, body: Uint8Array, from: PeerIdentity) => Promise<Uint8Array>;
   /** Called when another replica is first seen. */
   readonly onPeer?: (peer: PeerIdentity) => void;
   /**
-   * Called once, when this replica can no longer be trusted (its consumer threw) or must not run. The process must
-   * exit.
+   * Called once if this replica can no longer be trusted (its consumer threw) or must not run. The process must exit.
    */
   readonly onFatal: (error: Error) => void;
   /**
-   * Called once, when the log does not continue what the consumer has applied: a failover lost the newest entries, the
-   * log was trimmed beyond this replica's position, or a backup was restored. Nothing more is applied. The caller has
-   * to load the state from the tables and open a new log.
+   * Called once if the log no longer continues from the consumer's applied index: a failover lost the latest entries,
+   * the log was trimmed past this replica's position, or a backup was restored. Nothing more is applied. The caller
+   * must reload the state from the tables and open a new log.
    */
   readonly onBehind: (reason: string) => void;
-  /** Called when another server has become the primary. Other connections to the former one may hang, so close them. */
+  /**
+   * Called when another server has become the primary. Close any other connections to the old one, because they may
+   * hang.
+   */
   readonly onOtherPrimary?: () => void;
   readonly onWarning?: (message: string) => void;
   readonly timing?: Partial<DatabaseLogTiming>;
@@ -36,44 +41,43 @@ export interface DatabaseLogOptions {
   readonly signal?: AbortSignal;
 }
 
-/** In milliseconds. */
+/** All values are in milliseconds. */
 export interface DatabaseLogTiming {
-  /** The interval between two signs of life. */
+  /** The heartbeat interval. */
   readonly beatMs: number;
-  /** The lease ends after this time without a sign of life. */
+  /** The lease expires after this long without a heartbeat. */
   readonly leaseMs: number;
-  /** The interval between attempts to connect. */
+  /** The interval between connection attempts. */
   readonly reconnectMs: number;
-  /** After this time without an answer to a statement, the replica checks whether another server is the primary now. */
+  /** If a statement gets no response for this long, the replica checks whether the primary has changed. */
   readonly hangMs: number;
-  /** The interval at which new entries are fetched while there are no reads. */
+  /** The interval for polling new entries while there are no reads. */
   readonly newsMs: number;
-  /** Under load, the pause after a round of reads. The reads that come meanwhile share the next one. */
+  /** Under load, the pause after a round of reads. Reads that arrive during the pause share the next round. */
   readonly gatherMs: number;
-  /** The same for proposals. */
+  /** Like `gatherMs`, for proposals. */
   readonly paceMs: number;
   /**
-   * How long entries stay in the log after the tables contain them. A replica that was cut off for less need not load
-   * the tables.
+   * How long entries stay in the log after they are in the tables. A replica that was disconnected for less time need
+   * not reload the tables.
    */
   readonly keptMs: number;
 }
 
 export interface DatabaseLogLimits {
-  /** The largest proposal, in bytes. */
+  /** The maximum size of a proposal, in bytes. */
   readonly maxEntryBytes: number;
-  /** The most proposals of this replica that may wait for their result. */
+  /** The maximum number of this replica's proposals that may be waiting for a result. */
   readonly maxPending: number;
   readonly maxPendingBytes: number;
-  /** The most that one statement writes. One larger proposal is still written, alone. */
+  /** Limits for one append statement. A single larger proposal is still written, on its own. */
   readonly maxBatchEntries: number;
   readonly maxBatchBytes: number;
   /**
-   * How many indexes are skipped when another server becomes the primary: more than a failover can lose, and fewer than
-   * the exactly-once window contains.
+   * How many indexes to skip after a failover: more than a failover can lose, but fewer than the exactly-once window.
    */
   readonly skippedIndexes: number;
-  /** How long `stop` waits for proposals without a result. */
+  /** How long `stop` waits for pending proposals. */
   readonly stopMs: number;
 }
 
@@ -98,5 +102,5 @@ export const defaultLimits: DatabaseLogLimits = {
   stopMs: 3_000,
 };
 
-/** The default time limit. */
+/** The default timeout. */
 export const defaultWaitMs = 10_000;

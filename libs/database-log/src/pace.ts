@@ -1,19 +1,18 @@
 /**
- * Says how long to wait between two statements of the same kind: not at all while there is little to do. Under load,
- * statements compete with requests for processor time, here and at the database. Then a pause lets more requests share
- * one.
+ * Decides how long to wait between two statements of the same kind. When idle, there is no wait. Under load, statements
+ * compete with requests for CPU time, both here and in the database, so a pause lets more requests share one statement.
  */
 export class Pace {
   #last = performance.eventLoopUtilization();
   #isBusy = false;
 
-  /** `busyShare` is the utilization of the event loop from which on statements pause for `busyMs`. */
+  /** Statements pause for `busyMs` while event loop utilization is above `busyThreshold`. */
   constructor(
     private readonly busyMs: number,
     private readonly busyShare: number,
   ) {}
 
-  /** Called regularly, at intervals much longer than a statement. */
+  /** Call this periodically, at intervals much longer than a statement. */
   tick(): void {
     const now = performance.eventLoopUtilization();
     this.#isBusy = performance.eventLoopUtilization(now, this.#last).utilization > this.busyShare;

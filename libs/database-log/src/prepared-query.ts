@@ -1,16 +1,16 @@
 import { Query } from 'pg';
 import type { Connection } from 'pg';
 
-/** Prepared once for each connection. */
+/** A statement that is prepared once per connection. */
 export interface Statement {
   readonly name: string;
   readonly text: string;
 }
 
-/** The columns as text, as the server sends them. */
+/** Column values as text, exactly as the server sends them. */
 export type Row = readonly (string | null)[];
 
-/** Methods of `Connection` that the driver uses itself, but which are missing in its types. */
+/** `Connection` methods that the driver uses internally but omits from its types. */
 interface Wire {
   readonly stream: { cork(): void; uncork(): void };
   parse(query: { readonly name: string; readonly text: string; readonly types: readonly number[] }): void;
@@ -20,8 +20,8 @@ interface Wire {
 }
 
 /**
- * A query without the parts of the driver's own that this library does not need: description of columns, types, events.
- * On a busy replica they are half of the cost of a round.
+ * A minimal query that skips the driver features this library does not need: column descriptions, type parsing and
+ * events. On a busy replica they account for half the cost of a round.
  */
 export class PreparedQuery extends Query {
   readonly #rows: Row[] = [];
@@ -55,7 +55,7 @@ export class PreparedQuery extends Query {
   }
 
   handleCommandComplete(): void {
-    // The query is complete only when the server is ready again, because the commit comes in between.
+    // Wait for ReadyForQuery instead, because the commit happens between the two messages.
   }
 
   handleReadyForQuery(): void {

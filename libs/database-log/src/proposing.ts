@@ -17,7 +17,7 @@ interface Proposal<Result> {
   readonly deadlineMs: number;
   readonly resolve: (proposed: Proposed<Result>) => void;
   readonly reject: (error: LogError) => void;
-  /** True if an attempt was sent and not refused, so it may be in the log. */
+  /** True if an attempt was sent and not rejected, so the proposal may be in the log. */
   mayBeLogged: boolean;
   isSettled: boolean;
 }
@@ -27,20 +27,20 @@ export interface ProposingParts {
   readonly clusterId: string;
   readonly limits: DatabaseLogLimits;
   readonly pace: Pace;
-  /** Fetches what other replicas appended before a batch of this one. */
+  /** Fetches the entries that other replicas appended before one of this replica's batches. */
   readonly fetch: (session: Session, upTo: number) => Promise<void>;
-  readonly trouble: () => string;
+  readonly describeProblem: () => string;
   readonly fail: (error: unknown) => void;
 }
 
 /**
- * Appends the proposals of this replica, with one statement for all that wait. A batch whose answer was lost may be in
- * the log. Its proposals are sent again, and the attempt that is applied first gives the result. The consumer
- * recognizes a repeated command by its id.
+ * Appends this replica's proposals, batching all waiting ones into one statement. If a response is lost, the batch may
+ * still be in the log. Its proposals are sent again, and whichever attempt is applied first provides the result. The
+ * consumer deduplicates commands by ID.
  */
 export class Proposing<Result> {
   #waiting: Proposal<Result>[] = [];
-  /** The proposals of each batch that was sent, by its id. */
+  /** The proposals of each sent batch, by batch ID. */
   readonly #sent = new Map<number, readonly Proposal<Result>[]>();
   readonly #open = new Set<Proposal<Result>>();
   #bytes = 0;
@@ -69,12 +69,12 @@ export class Proposing<Result> {
 
   use(session: Session): void {
     this.#session = session;
-    // This has to come before the first batch, which is refused if there is another primary now.
+    // This must precede the first batch, which would be rejected if the primary has changed.
     this.#skip(session).catch(() => undefined);
     this.#start();
   }
 
-  /** Resolves the proposals whose entries were applied. `results` begin with the entry at index `from`. */
+  /** Resolves the proposals whose entries were applied. `results` starts with the entry at index `from`. */
   settle({ id, first, term }: Batch, from: number, results: readonly Result[]): void {
     const proposals = this.#sent.get(id);
     if (proposals === undefined) return;
@@ -108,18 +108,22 @@ export class Proposing<Result> {
   #refusal(bytes: number): LogError | undefined {
     const { maxEntryBytes, maxPending, maxPendingBytes } = this.parts.limits;
     if (bytes > maxEntryBytes)
-      return new LogError('too-large', `A proposal of ${bytes} bytes is larger than ${maxEntryBytes}.`);
+      return new LogError('too-large', `A proposal of ${bytes} bytes exceeds the limit of ${maxEntryBytes}.`);
     if (this.size >= maxPending || (this.size > 0 && this.#bytes + bytes > maxPendingBytes))
-      return new LogError('overloaded', `${this.size} proposals are waiting for their result: try again later.`);
+      return new LogError('overloaded', `${this.size} proposals are already pending. Try again later.`);
     return undefined;
   }
 
   #timeoutError({ mayBeLogged }: Proposal<Result>): LogError {
-    if (mayBeLogged) return new LogError('outcome-unknown', 'The proposal was not seen to be committed in time.');
-    return new LogError('no-leader', `The database did not take the proposal in time${this.parts.trouble()}.`);
+    if (mayBeLogged)
+      return new LogError('outcome-unknown', 'The proposal was not confirmed as committed before the deadline.');
+    return new LogError(
+      'no-leader',
+      `The database did not accept the proposal in time${this.parts.describeProblem()}.`,
+    );
   }
 
-  /** Returns false if it was closed before. */
+  /** Marks the proposal as settled. Returns false if it already was. */
   #close(proposal: Proposal<Result>): boolean {
     if (proposal.isSettled) return false;
     proposal.isSettled = true;
@@ -194,7 +198,8 @@ export class Proposing<Result> {
   }
 
   /**
-   * Fetches what is missing before an own batch, on the connection that has just seen it, and before the next batch.
+   * Fetches the entries missing before one of this replica's batches. Runs before the next batch, on the connection
+   * that just appended it.
    */
   async #fillGap(session: Session, upTo: number): Promise<void> {
     try {
@@ -205,7 +210,7 @@ export class Proposing<Result> {
   }
 }
 
-/** `row` is what the statements `append` and `skip` return. */
+/** `row` is the result of the `append` or `skip` statement. */
 function toBatch(row: Row, id: number, commands: Batch['commands']): Batch {
   const [last, first, previous, term, at] = row.map(Number) as [number, number, number, number, number];
   return { first, last, id, previous, term, at, commands };

@@ -4,14 +4,14 @@ import { packCommands } from './batch';
 import { randomId } from './random-id';
 import { Session } from './session';
 
-/** The log of a new cluster that continues with a restored state. */
+/** The log of a new cluster that continues from a restored state. */
 export interface NewLog {
   readonly clusterId: string;
-  /** The first entries, in order. The tables contain the state at the index before them. */
+  /** The first entries, in order. The tables hold the state as of the index before them. */
   readonly entries: readonly CommittedEntry[];
 }
 
-/** The log has new entries since the caller looked at it. Nothing was changed. */
+/** The log has grown since the caller checked it. Nothing was changed. */
 export class LogMoved extends Error {
   override readonly name = 'LogMoved';
 }
@@ -31,7 +31,7 @@ const prepareNext = {
 
 const findNext = { name: 'next', text: 'SELECT cluster_id FROM log_next WHERE id = 1' };
 
-/** Runs in the transaction that holds the lock of the head. */
+/** Runs in the transaction that holds the lock on the head row. */
 const moveIn = `DELETE FROM log_entries;
   INSERT INTO log_entries (last_index, first_index, batch, previous_batch, term, at, data)
     SELECT last_index, first_index, batch, 0, term, at, data FROM log_next;
@@ -42,9 +42,9 @@ const moveIn = `DELETE FROM log_entries;
   COMMIT`;
 
 /**
- * Replaces the log and the tables together, while all proposals wait. `changeTables` replaces the tables in its own
- * transaction, and makes the new cluster their owner. The new log is prepared in `log_next` before. So if this is
- * interrupted, the owner of the tables tells the next start which log belongs to them. Rejects with LogMoved if the log
+ * Replaces the log and the tables together, blocking all proposals meanwhile. The new log is first staged in
+ * `log_next`. Then `changeTables` replaces the tables in its own transaction and makes the new cluster their owner.
+ * After an interruption, the tables' owner tells the next startup which log is valid. Rejects with LogMoved if the log
  * does not end at `lastIndex`.
  */
 export async function replaceDatabaseLog<Result>(
@@ -54,7 +54,7 @@ export async function replaceDatabaseLog<Result>(
   changeTables: () => Promise<Result>,
 ): Promise<Result> {
   const [first, last] = [entries[0], entries.at(-1)];
-  if (!first || !last) throw new Error('a new log needs an entry');
+  if (!first || !last) throw new Error('a new log needs at least one entry');
   const commands = entries.map(({ index, data }) => {
     if (data === null) throw new Error(`entry ${index} of a new log has no command`);
     return data;
@@ -64,7 +64,7 @@ export async function replaceDatabaseLog<Result>(
   try {
     await session.run('BEGIN; SET LOCAL idle_in_transaction_session_timeout = 0');
     const [[found] = []] = await session.ask(lockHead, []);
-    if (Number(found) !== lastIndex) throw new LogMoved(`the log stands at ${found}, not at ${lastIndex}`);
+    if (Number(found) !== lastIndex) throw new LogMoved(`the log is at index ${found}, not ${lastIndex}`);
     const values = [clusterId, first.index, last.index, randomId(), last.term, last.at, packCommands(commands)];
     await beside.ask(prepareNext, values);
     const result = await changeTables();
@@ -76,7 +76,7 @@ export async function replaceDatabaseLog<Result>(
   }
 }
 
-/** Completes a replacement that was interrupted after the tables had changed. Waits for one that is still running. */
+/** Completes a replacement that was interrupted after the tables changed. Waits for one that is still in progress. */
 export async function settleReplacement(session: Session, clusterOfTables: string | null): Promise<void> {
   await session.run('BEGIN');
   await session.ask(lockHead, []);

@@ -9,7 +9,7 @@ import { bytesArray, textArray } from './text-array';
 interface Message {
   readonly id: string;
   readonly receiver: string;
-  /** The name of a method, `answer`, or `error`. */
+  /** A method name for a request, or `answer` or `error` for a response. */
   readonly kind: string;
   readonly body: Buffer;
 }
@@ -29,8 +29,9 @@ export interface ReplicaMessagesParts {
 const [answerKind, errorKind] = ['answer', 'error'];
 
 /**
- * Sends requests to other replicas, without a network between them: messages are rows of a table, and a notification wakes the
- * receiver. Messages that wait for a running statement are sent with the next one. If one is lost, its request times out.
+ * Sends requests to other replicas without a direct network connection: messages are rows in a table, and a NOTIFY
+ * wakes the receiver. Messages queued during a statement are sent together with the next one. If a message is lost, its
+ * request times out.
  */
 export class ReplicaMessages {
   readonly #requests = new Map<string, PendingRequest>();
@@ -57,7 +58,7 @@ export class ReplicaMessages {
     return new Promise((resolve, reject) => {
       const late = (): void => {
         this.#requests.delete(id);
-        reject(new PeerError('timeout', `no answer within ${Math.round(timeoutMs)} ms`));
+        reject(new PeerError('timeout', `no response within ${Math.round(timeoutMs)} ms`));
       };
       this.#requests.set(id, { timer: setTimeout(late, timeoutMs), resolve, reject });
       this.#enqueue({ id, receiver, kind: method, body: Buffer.from(body) });
@@ -92,13 +93,13 @@ export class ReplicaMessages {
         bytesArray(messages.map(({ body }) => body)),
       ]);
     } catch {
-      // The requests that were lost time out.
+      // The lost requests will time out.
     }
     this.#isSending = false;
     void this.#send();
   }
 
-  /** Fetches again after a notification that came meanwhile, because the running fetch may not see that message. */
+  /** Fetches again if a notification arrives during a fetch, because that fetch may not see the new message. */
   async #receive(): Promise<void> {
     this.#hasMore = true;
     if (this.#isReceiving) return;
@@ -109,7 +110,7 @@ export class ReplicaMessages {
         for (const row of await this.#session.ask(receive, [this.parts.member])) void this.#handle(row);
       }
     } catch {
-      // They are fetched with the next connection.
+      // The messages are fetched on the next connection.
     }
     this.#isReceiving = false;
   }

@@ -6,18 +6,18 @@ import type { Session } from './session';
 import { beat, forget, giveLease } from './statements';
 import { textArray } from './text-array';
 
-/** Another replica, as its last sign of life showed it. */
+/** Another replica, as of its last heartbeat. */
 export interface Replica {
   readonly member: string;
   readonly identity: ReplicaIdentity;
   readonly appliedIndex: number;
-  /** When this replica last saw a new sign of life, by `performance.now()`. */
+  /** When this replica last saw a new heartbeat from it, from `performance.now()`. */
   readonly seenAt: number;
 }
 
 interface Seen extends Replica {
   readonly beats: number;
-  /** How many times in a row the server had no connection of it, and no new sign of life. */
+  /** The number of consecutive checks that found neither a connection nor a new heartbeat. */
   readonly misses: number;
 }
 
@@ -27,23 +27,23 @@ export interface ReplicasParts {
   readonly replica: ReplicaIdentity;
   readonly timing: DatabaseLogTiming;
   readonly appliedIndex: () => number;
-  /** Whether this replica is ready to lead. */
+  /** Whether this replica is ready to become the leader. */
   readonly isAble: () => boolean;
-  /** The connection for statements whose commit a standby has to confirm. */
+  /** Returns the connection for statements whose commit a standby must confirm. */
   readonly durable: () => Session | undefined;
   readonly onPeer: (peer: PeerIdentity) => void;
 }
 
-/** The pause between two checks for the first connection. */
+/** The delay between checks for the first connection. */
 const pauseMs = 5;
-/** A living replica may lose its connection for a moment, so it counts as dead only after two checks in a row. */
+/** A live replica may briefly lose its connection, so it counts as dead only after two consecutive misses. */
 const missesOfDead = 2;
 
 /**
- * Knows which replicas live, and which of them holds the lease. The holder leads: it performs the tasks of the leader
- * and writes the tables. This needs no synchronized clocks. A replica counts as dead when the others have seen no new
- * sign of life for the length of a lease, or when it has no connection any more. The holder itself gives up the lease
- * earlier than that.
+ * Tracks which replicas are alive and which one holds the lease. The lease holder is the leader: it runs the leader
+ * tasks and writes the tables. No synchronized clocks are needed. A replica counts as dead when the others have seen no
+ * new heartbeat for a lease period, or when it no longer has a connection. The holder considers its own lease expired
+ * before that.
  */
 export class Replicas {
   readonly #others = new Map<string, Seen>();
@@ -52,12 +52,12 @@ export class Replicas {
   #beating: Promise<void> | undefined;
   #holder: string | null = null;
   #term = 0;
-  /** When the last answered sign of life was sent. */
+  /** When the last acknowledged heartbeat was sent. */
   #beatAt = -Infinity;
   #told: Leadership = { leads: false, leaderId: null, term: 0 };
   readonly #listeners: ((now: Leadership) => void)[] = [];
   #isStopped = false;
-  /** How often this replica took the lease because its holder was gone. */
+  /** How many times this replica has taken over the lease from a dead holder. */
   takeovers = 0;
 
   constructor(private readonly parts: ReplicasParts) {}
@@ -82,13 +82,13 @@ export class Replicas {
 
   use(session: Session): void {
     this.#session = session;
-    // Without a connection this replica could see no signs of life, so it must not take the others for dead.
+    // This replica could not see heartbeats while disconnected, so it must not consider the others dead.
     const now = performance.now();
     for (const [member, other] of this.#others) this.#others.set(member, { ...other, seenAt: now, misses: 0 });
     void this.beat();
   }
 
-  /** Gives a sign of life and learns about the others. Also resolves when the database is away. */
+  /** Sends a heartbeat and reads those of the other replicas. Resolves even if the database is unavailable. */
   beat(): Promise<void> {
     return (this.#beating ??= this.#beatOnce().finally(() => {
       this.#beating = undefined;
@@ -99,12 +99,15 @@ export class Replicas {
     }));
   }
 
-  /** Rejects if another living replica has the same name. If that one has just died, waits until it counts as dead. */
+  /**
+   * Rejects if another live replica has the same node ID. If that replica has just crashed, waits until it counts as
+   * dead.
+   */
   async requireOwnName(): Promise<void> {
     const { replica, timing } = this.parts;
     const twin = (): Seen | undefined =>
       [...this.#others.values()].find((other) => other.identity.nodeId === replica.nodeId && this.#isAlive(other));
-    // The first answer tells which other replicas there are.
+    // The first heartbeat response lists the other replicas.
     while (this.#beatAt === -Infinity && !this.#isStopped) {
       await this.beat();
       await new Promise((resolve) => setTimeout(resolve, pauseMs));
@@ -113,8 +116,8 @@ export class Replicas {
     for (let now = first; now !== undefined; now = twin()) {
       if (first && now.member === first.member && now.beats > first.beats + 1)
         throw new Error(
-          `NODE_ID: another replica that calls itself ${replica.nodeId} works on this database. Give each a NODE_ID of its own; ` +
-            'without one it has the name of its host.',
+          `NODE_ID: another replica named ${replica.nodeId} is using this database. Give each replica its own ` +
+            'NODE_ID; the default is the host name.',
         );
       await new Promise((resolve) => setTimeout(resolve, timing.beatMs / 5));
       await this.beat();
@@ -122,8 +125,8 @@ export class Replicas {
   }
 
   /**
-   * Gives the lease to another replica: the named one, or the one that has applied most. Tries until the deadline,
-   * because that replica may have just started, and the database may be away for a moment.
+   * Transfers the lease to the specified replica, or to the one with the highest applied index. Retries until the
+   * deadline, because the replica may have just started or the database may be briefly unavailable.
    */
   async transfer(to: string | null, deadlineMs: number): Promise<void> {
     for (;;) {
@@ -135,7 +138,7 @@ export class Replicas {
     }
   }
 
-  /** Passes on the lease and removes this replica from the list, so that the others need not wait for it. */
+  /** Transfers the lease and deregisters this replica, so that the others need not wait for it to time out. */
   async leave(): Promise<void> {
     this.#isStopped = true;
     clearTimeout(this.#timer);
@@ -170,7 +173,7 @@ export class Replicas {
       await this.#takeOver();
       await this.#forgetDead(session);
     } catch {
-      // It is tried again with the next connection.
+      // The heartbeat is retried on the next connection.
     }
     this.#announceLeadership();
   }
@@ -207,14 +210,14 @@ export class Replicas {
     return { ...identity, incarnation, clusterId, raftAddress: '' };
   }
 
-  /** Takes the lease if its holder is gone. The first replica that notices gets it. */
+  /** Takes the lease if its holder is dead. The first replica to notice gets it. */
   async #takeOver(): Promise<void> {
     const { member, isAble } = this.parts;
     const isHeld = this.#holder === member || this.others.some((other) => other.member === this.#holder);
     if (!isHeld && isAble() && !this.#isStopped && (await this.#giveLease(member))) this.takeovers += 1;
   }
 
-  /** Returns an error if the lease could not be passed on. */
+  /** Returns an error if the lease could not be transferred. */
   async #passLease(to: string | null): Promise<LogError | undefined> {
     const { member: own, replica, appliedIndex } = this.parts;
     const all = [{ member: own, identity: replica, appliedIndex: appliedIndex() }, ...this.others];
@@ -224,17 +227,17 @@ export class Replicas {
     if (to !== null && candidates.some(({ member }) => member === this.#holder)) return undefined;
     const target = candidates.find(({ member }) => member !== this.#holder);
     if (target === undefined) {
-      const reason = to === null ? 'No other replica lives.' : `${to} is no replica that lives.`;
+      const reason = to === null ? 'No other replica is running.' : `${to} is not a running replica.`;
       return new LogError('refused', reason, 'not-a-voter');
     }
     const isGiven = await this.#giveLease(target.member).catch(() => false);
-    return isGiven ? undefined : new LogError('no-leader', 'The database did not pass the lease on.');
+    return isGiven ? undefined : new LogError('no-leader', 'The database did not transfer the lease.');
   }
 
-  /** Returns false if another replica got the lease meanwhile. */
+  /** Returns false if another replica got the lease first. */
   async #giveLease(member: string): Promise<boolean> {
     const session = this.parts.durable();
-    if (session === undefined) throw new LogError('no-leader', 'The database is away.');
+    if (session === undefined) throw new LogError('no-leader', 'The database is unavailable.');
     const [row] = await session.ask(giveLease, [member, this.#term]);
     if (row === undefined) return false;
     this.#holder = member;

@@ -1,11 +1,16 @@
 import { isDoubt } from './session';
 
-describe('an answer that came with a notice', () => {
+describe('invalidatesResponse', () => {
   it.each([
-    ['is worth nothing when the wait for a standby was cancelled', '01000', 'SyncRepWaitForLSN', true],
-    ['is worth nothing when the server ends this session', '57P01', 'SyncRepWaitForLSN', true],
-    ['counts when the server only warns that transaction ids run short', '01000', 'GetNewTransactionId', false],
-    ['counts when nothing is wrong', '00000', 'exec_stmt_raise', false],
+    ['distrusts a response when the wait for a standby was cancelled', '01000', 'SyncRepWaitForLSN', true],
+    ['distrusts a response when the server terminates the session', '57P01', 'SyncRepWaitForLSN', true],
+    [
+      'trusts a response when the server only warns about transaction ID wraparound',
+      '01000',
+      'GetNewTransactionId',
+      false,
+    ],
+    ['trusts a response with a harmless notice', '00000', 'exec_stmt_raise', false],
   ])('%s', (_name, code, routine, doubted) => {
     expect(isDoubt({ code, routine })).toBe(doubted);
   });

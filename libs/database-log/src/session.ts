@@ -3,16 +3,16 @@ import type { ClientConfig } from 'pg';
 import { PreparedQuery } from './prepared-query';
 import type { Row, Statement } from './prepared-query';
 
-/** A primary. A standby that is promoted begins a new timeline of the same system. */
+/** Identifies a primary. A promoted standby keeps the system ID and starts a new timeline. */
 export interface Server {
   readonly systemId: string;
   readonly timeline: number;
 }
 
 /**
- * Settings that the guarantees of the log depend on, whatever the defaults of the role and the database are. There is
- * no time limit for statements: it would end the wait for the standby, and PostgreSQL would answer as if the commit
- * were safe. The server closes the connection of a client that is gone, so that its row lock is released.
+ * Settings that the log's guarantees depend on, overriding the role's and the database's defaults. There is no
+ * statement timeout, because it would cancel the wait for the standby and PostgreSQL would respond as if the commit
+ * were safe. Keepalives make the server close a dead client's connection, which releases its row lock.
  */
 const settings: Readonly<Record<string, string>> = {
   statement_timeout: '0',
@@ -22,9 +22,9 @@ const settings: Readonly<Record<string, string>> = {
   idle_in_transaction_session_timeout: '10000',
   default_transaction_isolation: 'read committed',
   default_transaction_read_only: 'off',
-  // Only a warning tells that the wait for a standby was cancelled.
+  // A warning is the only sign that the wait for a standby was cancelled.
   client_min_messages: 'warning',
-  // The form in which entries are read.
+  // The format in which entries are parsed.
   bytea_output: 'hex',
   plan_cache_mode: 'force_generic_plan',
   jit: 'off',
@@ -42,31 +42,32 @@ const settle = `SELECT set_config(name, value, false) FROM (VALUES ${Object.entr
     CASE WHEN pg_is_in_recovery() THEN '0' ELSE substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8) END`;
 
 /**
- * Whether a notice means that the answer cannot be trusted. The most important one is "canceling wait for synchronous
- * replication": then the commit is visible, but may be lost with its server. The code decides, because the text is in
- * the language of the server. `GetNewTransactionId` only warns that transaction ids are running out.
+ * Returns true if a notice means that the response cannot be trusted. The main case is "canceling wait for synchronous
+ * replication": the commit is then visible but could be lost in a failover. This checks the code, because the message
+ * is localized. `GetNewTransactionId` only warns that transaction IDs are running out.
  */
 export const isDoubt = ({ code = '', routine }: { readonly code?: string; readonly routine?: string }): boolean =>
   /^(01|57)/.test(code) && routine !== 'GetNewTransactionId';
 
-/** Amazon Aurora tells its position in the write-ahead log only with logical replication. */
+/** Amazon Aurora reports its WAL position only if logical replication is enabled. */
 function explained(error: Error): never {
   if (!error.message.includes('wal_level')) throw error;
   throw new Error(
-    `${error.message}: Amazon Aurora needs rds.logical_replication = 1 in the parameter group of the cluster, and a restart`,
+    `${error.message}: Amazon Aurora needs rds.logical_replication = 1 in the cluster's parameter group, ` +
+      'followed by a restart',
     { cause: error },
   );
 }
 
-/** A connection to the database for one purpose. It is closed after any error. */
+/** A database connection for one purpose. It is closed after any error. */
 export class Session {
   #lost: Error | undefined;
-  /** When each statement that has no answer yet was sent. */
+  /** The send time of each statement that is still awaiting a response. */
   readonly #asked: number[] = [];
   #server: Server = { systemId: '', timeline: 0 };
   #pid = 0;
   #isStandby = false;
-  /** Warnings while connecting, for example about old collations, do not concern the log. */
+  /** Warnings during connection setup, such as those about outdated collations, are ignored. */
   #isSettled = false;
   readonly #prepared = new Set<string>();
   #onLost: (error: Error) => void = () => undefined;
@@ -81,7 +82,7 @@ export class Session {
     });
   }
 
-  /** Has no time limit of its own: `signal` ends the wait. */
+  /** Has no timeout of its own. Use `signal` to abort. */
   static async open(connection: ClientConfig, signal?: AbortSignal): Promise<Session> {
     const session = new Session(
       new Client({
@@ -93,7 +94,7 @@ export class Session {
         statement_timeout: 0,
       }),
     );
-    const abort = (): void => session.close(new Error('the database did not answer'));
+    const abort = (): void => session.close(new Error('the database did not respond'));
     signal?.addEventListener('abort', abort, { once: true });
     try {
       await session.client.connect();
@@ -112,7 +113,7 @@ export class Session {
     return this.#server;
   }
 
-  /** The id of the server process for this connection. */
+  /** The PID of this connection's server process. */
   get pid(): number {
     return this.#pid;
   }
@@ -125,7 +126,7 @@ export class Session {
     return this.#lost;
   }
 
-  /** How long the oldest statement has had no answer. */
+  /** How long the oldest pending statement has been waiting for a response. */
   get hangsMs(): number {
     return this.#asked[0] === undefined ? 0 : performance.now() - this.#asked[0];
   }
@@ -139,8 +140,8 @@ export class Session {
   }
 
   /**
-   * Sends the statement without waiting for earlier answers. Resolves when its transaction is committed, also on a
-   * synchronous standby.
+   * Sends the statement without waiting for earlier responses. Resolves when its transaction has committed, including
+   * on a synchronous standby.
    */
   async ask(statement: Statement, values: readonly (string | number | Buffer | null)[]): Promise<readonly Row[]> {
     if (this.#lost) throw this.#lost;
@@ -151,7 +152,7 @@ export class Session {
       const rows = await new Promise<readonly Row[]>((resolve, reject) => {
         this.client.query(new PreparedQuery(statement, values, isNew, { resolve, reject }));
       });
-      // An answer cannot be trusted if a warning came with it.
+      // A response that came with a warning cannot be trusted.
       if (this.#lost) throw this.#lost;
       return rows;
     } catch (error) {
@@ -162,15 +163,15 @@ export class Session {
     }
   }
 
-  /** Runs several statements: in one transaction, unless the text says otherwise. */
+  /** Runs several statements, in one transaction unless the SQL says otherwise. */
   async run(text: string): Promise<void> {
     if (this.#lost) throw this.#lost;
     await this.client.query(text);
     if (this.#lost) throw this.#lost;
   }
 
-  /** Closes the connection. The server may still execute what was sent. */
-  close(reason: Error = new Error('the connection was given up')): void {
+  /** Closes the connection. The server may still execute statements that were already sent. */
+  close(reason: Error = new Error('the connection was abandoned')): void {
     if (this.#lost) return;
     this.#lost = reason;
     this.client.connection.stream.destroy();

@@ -1,6 +1,6 @@
 import type { Statement } from './prepared-query';
 
-/** Gives the cluster its id, and the log its first index, if no other replica has done so. */
+/** Sets the cluster ID and the log's first index, unless another replica already has. */
 export const beginLog: Statement = {
   name: 'begin',
   text: `INSERT INTO log_head (id, format, cluster_id, last_index, last_batch, previous_index, previous_batch, last_at, server, term)
@@ -13,9 +13,9 @@ export const readHead: Statement = {
 };
 
 /**
- * Appends a batch. The lock of the head gives the indexes the order of the commits, so a commit that a standby has
- * confirmed covers all earlier entries too. Appends nothing if another server is the primary now, or if the database
- * contains another cluster.
+ * Appends a batch. The lock on the head row makes index order match commit order, so a commit that a standby has
+ * confirmed also covers all earlier entries. Appends nothing if the primary has changed or the database belongs to
+ * another cluster.
  */
 export const append: Statement = {
   name: 'append',
@@ -31,8 +31,8 @@ export const append: Statement = {
 };
 
 /**
- * Skips indexes when another server has become the primary, because the former one may have lost entries whose indexes
- * clients know. Also skips up to an index that clients were shown. Their meaning must not change.
+ * Skips indexes after a failover, because entries whose indexes clients have seen may have been lost. Also skips up to
+ * an index that was exposed to clients. Such indexes must never be reused for different entries.
  */
 export const skip: Statement = {
   name: 'skip',
@@ -52,16 +52,16 @@ const head = 'h.last_index, h.last_batch, h.server, h.cluster_id, pg_backend_pid
 const committing = `log_head h CROSS JOIN pg_logical_emit_message(true, 'config-guardian'::text, ''::text) AS message`;
 
 /**
- * If the log still ends where this replica is, an earlier commit covers all of it, and this one only has to prove that
- * there is no other primary. The standby proves that with its answer, which it then gives before it syncs its disk.
+ * If the log still ends at this replica's position, an earlier commit covers all of it, and this commit only has to
+ * prove that there is no other primary. The standby's acknowledgement proves that, so it need not wait for its disk.
  */
 const light = `CASE WHEN h.last_index = $1::bigint AND h.last_batch = $2::bigint
     THEN set_config('synchronous_commit', 'remote_write', true) END`;
 
 /**
- * A read barrier: returns the head, and the entries that this replica lacks. A SELECT alone proves nothing, because a
- * server that is no longer the primary answers it too. The message in the write-ahead log makes it a transaction whose
- * commit a standby has to confirm. That also confirms everything that the SELECT has seen.
+ * A read barrier that returns the head and the entries that this replica lacks. A SELECT alone proves nothing, because
+ * a deposed primary would answer it too. Emitting a WAL message makes it a transaction whose commit a standby must
+ * confirm, which also confirms everything that the SELECT saw.
  */
 export const confirm: Statement = {
   name: 'confirm',
@@ -71,7 +71,7 @@ export const confirm: Statement = {
     WHERE h.id = 1`,
 };
 
-/** The same without the entries, for a log that has no new ones: it takes the server a quarter less time. */
+/** Like `confirm` but without entries, for an idle log. It takes about a quarter less server time. */
 export const confirmHead: Statement = {
   name: 'confirm-head',
   text: `SELECT ${head}, ${light} FROM ${committing} WHERE h.id = 1`,
@@ -84,13 +84,10 @@ export const fetchEntries: Statement = {
     ORDER BY last_index LIMIT $3::bigint`,
 };
 
-/** Removes entries that the tables contain and that every living replica has applied. */
+/** Deletes entries that are in the tables and that every live replica has applied. */
 export const trim: Statement = { name: 'trim', text: 'DELETE FROM log_entries WHERE last_index <= $1::bigint' };
 
-/**
- * Gives a sign of life. Returns the holder of the lease and the other replicas, and whether the server still has their
- * connections.
- */
+/** Records a heartbeat. Returns the lease holder and the other replicas, and whether each is still connected. */
 export const beat: Statement = {
   name: 'beat',
   text: `WITH own AS (
@@ -104,13 +101,13 @@ export const beat: Statement = {
     FROM log_head h LEFT JOIN log_replicas r ON r.member <> $1 WHERE h.id = 1`,
 };
 
-/** Finds out whether the server is still working on a statement of this connection. */
+/** Checks whether the server is still executing a statement for a connection. */
 export const findBackend: Statement = {
   name: 'backend',
   text: "SELECT 1 FROM pg_stat_activity WHERE pid = $1::integer AND state <> 'idle'",
 };
 
-/** Gives the lease to a replica, unless another one got it meanwhile. */
+/** Assigns the lease to a replica, unless another one got it first. */
 export const giveLease: Statement = {
   name: 'lease',
   text: `UPDATE log_head SET holder = $1, term = term + 1 WHERE id = 1 AND term = $2::bigint AND holder IS DISTINCT FROM $1

@@ -2,15 +2,17 @@ import type { LogIdentity, LogMember, LogStatus } from '@config-guardian/raft-no
 import { memberId } from '@config-guardian/raft-node';
 import type { Replicas } from './replicas';
 
-/** The position of this replica in the log. */
+/** This replica's position in the log. */
 export interface OwnProgress {
-  /** The last index that is known to be committed. */
+  /** The highest index known to be committed. */
   readonly lastIndex: number;
   readonly appliedIndex: number;
   readonly pendingProposals: number;
 }
 
-/** The status as other logs report it: the holder of the lease is the leader, and all living replicas are voters. */
+/**
+ * Reports status in the same form as the Raft log: the lease holder is the leader, and all live replicas are voters.
+ */
 export function statusOf(identity: LogIdentity, replicas: Replicas, own: OwnProgress): LogStatus {
   const { leads, leaderId, term } = replicas.leadership;
   const { appliedIndex, lastIndex, pendingProposals } = own;

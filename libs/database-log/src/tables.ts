@@ -1,17 +1,17 @@
-/** The version of the form of these tables, stored in `log_head`. A build refuses one that it does not know. */
+/** The format version of these tables, stored in `log_head`. A build rejects a format that it does not know. */
 export const tablesFormat = 1;
 
-/** The key of an advisory lock. Nothing else in this database may use it. */
+/** An advisory lock key. Nothing else in this database may use it. */
 const lock = 7_205_759_404;
 
 /**
- * Creates the tables of the log if they are missing. They do not belong to the state. `log_replicas` and `log_post` may
- * lose their rows in a crash.
+ * Creates the log's tables if they do not exist. They are not part of the replicated state. `log_replicas` and
+ * `log_post` may lose their rows in a crash.
  *
- * - `log_head`: one row, whose lock gives the entries their order.
- * - `log_entries`: a row for each batch. One without data stands for skipped indexes.
- * - `log_replicas`: the replicas that live.
- * - `log_post`: requests of replicas to each other, and the answers.
+ * - `log_head`: a single row, whose lock orders the entries.
+ * - `log_entries`: one row per batch. A row without data represents skipped indexes.
+ * - `log_replicas`: the live replicas.
+ * - `log_post`: requests and responses between replicas.
  * - `log_next`: the first batch of the new log while a backup is being restored.
  */
 export const createTables = `BEGIN;

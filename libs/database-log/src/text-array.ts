@@ -1,4 +1,4 @@
-/** An array of texts, as the server reads one. */
+/** Formats strings as a PostgreSQL array literal. */
 export const textArray = (texts: readonly string[]): string =>
   `{${texts.map((text) => `"${text.replace(/[\\"]/g, '\\$&')}"`).join(',')}}`;
 

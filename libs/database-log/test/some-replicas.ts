@@ -32,7 +32,7 @@ export class TestReplica {
     });
   }
 
-  /** `index` is the position of its state. By default it receives the whole log. */
+  /** `index` is the applied index to start from. By default the replica receives the whole log. */
   async start(index?: number): Promise<void> {
     await this.open();
     this.consumer = new RecordingConsumer(index ?? (await firstIndex(this.url)) - 1);
@@ -44,7 +44,7 @@ export class TestReplica {
   }
 }
 
-/** Creates a database, and any number of replicas on it. */
+/** A test database with any number of replicas. */
 export class ReplicaWorld {
   readonly replicas: TestReplica[] = [];
 
@@ -52,7 +52,7 @@ export class ReplicaWorld {
 
   static async with(count: number, options: Partial<DatabaseLogOptions> = {}): Promise<ReplicaWorld> {
     const world = new ReplicaWorld(await createTestDatabase());
-    // Defaults that an administrator may have chosen. The log must not depend on them.
+    // Unusual defaults that an administrator might set. The log must work regardless.
     for (const setting of ['client_min_messages = error', 'bytea_output = escape'])
       await world.query(`ALTER DATABASE ${world.database.name} SET ${setting}`);
     for (let n = 1; n <= count; n += 1) await world.add(`replica-${n}`, options);

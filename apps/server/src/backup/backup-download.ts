@@ -16,7 +16,7 @@ import type { BackupHeader } from './backup-format';
 import { Spool } from '../consensus/spool';
 import { writeBackup } from './write-backup';
 
-/** Lines are joined into larger pieces, because each piece takes a trip to another thread to be compressed. */
+/** Lines are batched into larger chunks, because each chunk is sent to another thread for compression. */
 const pieceChars = 64 * 1024;
 
 /** Streams backups from this node's database, one at a time. */
@@ -32,9 +32,10 @@ export class BackupDownload {
     private readonly logger: PinoLogger,
   ) {}
 
-  /** Resolves when the response has begun. A later error can only cut it off. */
+  /** Resolves once the response has started. A later error can only abort it. */
   async send(response: Response, { deadline }: RequestContext): Promise<void> {
-    if (this.#isBusy) reject('overloaded', { detail: 'This node is making another backup.', retryAfterSeconds: 5 });
+    if (this.#isBusy)
+      reject('overloaded', { detail: 'A backup is already in progress on this node.', retryAfterSeconds: 5 });
     this.#isBusy = true;
     try {
       await this.consensus.waitForFlush(deadline);
@@ -46,7 +47,8 @@ export class BackupDownload {
       void this.#stream(first.value as string, lines, response, about);
     } catch (error) {
       this.#isBusy = false;
-      if (error instanceof DiskSpaceLow) reject('overloaded', { detail: `No backup is made here: ${error.message}.` });
+      if (error instanceof DiskSpaceLow)
+        reject('overloaded', { detail: `This node cannot take a backup: ${error.message}.` });
       throw error;
     }
   }
@@ -61,16 +63,13 @@ export class BackupDownload {
   async #stream(first: string, lines: AsyncGenerator<string>, response: Response, about: object): Promise<void> {
     try {
       await pipeline(Readable.from(prepend(first, lines)), createGzip(), response);
-      this.logger.info(about, 'a backup was taken');
+      this.logger.info(about, 'backup completed');
     } catch (error) {
       // The footer is missing, so the client can tell that the backup is incomplete.
-      this.logger.warn(
-        { ...about, reason: error instanceof Error ? error.message : String(error) },
-        'a backup broke off',
-      );
+      this.logger.warn({ ...about, reason: error instanceof Error ? error.message : String(error) }, 'backup aborted');
       response.destroy();
     } finally {
-      // Needed if the client left before the first piece.
+      // Cleans up if the client disconnected before the first chunk.
       await lines.return(undefined);
       this.#isBusy = false;
     }

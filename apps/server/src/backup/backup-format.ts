@@ -2,9 +2,8 @@ import type { SnapshotHeader } from '../consensus/snapshots/snapshot-lines';
 import type { TableDefinition } from '../consensus/state/table-definition';
 
 /**
- * A backup is a gzip of lines of JSON: this header; the current rows; the whole history; the footer. Rows are
- * `{table, row}` as in a snapshot. What belongs to one cluster and not to its content is left out: members, the
- * exactly-once window, secrets of the nodes.
+ * A backup is gzipped JSON Lines: this header, the current rows, the full history, and the footer. Rows are `{table,
+ * row}`, as in a snapshot. Cluster-specific data is excluded: members, the exactly-once window and node secrets.
  */
 export interface BackupHeader extends SnapshotHeader {
   readonly kind: 'config-guardian-backup';
@@ -12,7 +11,7 @@ export interface BackupHeader extends SnapshotHeader {
   readonly takenAt: string;
   readonly clusterId: string;
   readonly nodeId: string;
-  /** The release that wrote it. */
+  /** The release that wrote the backup. */
   readonly release: string;
   readonly stateHash: string;
 }
@@ -20,17 +19,17 @@ export interface BackupHeader extends SnapshotHeader {
 export interface BackupFooter {
   readonly end: true;
   readonly rows: number;
-  /** SHA-256, hex, over all lines before this one, line feeds included. */
+  /** Hex SHA-256 of all preceding lines, including line feeds. */
   readonly sha256: string;
 }
 
-/** The tables of a backup; its history is complete. */
+/** The tables included in a backup. History tables are included in full. */
 export const tablesInBackup = (
   tables: readonly TableDefinition<object, string>[],
 ): readonly TableDefinition<object, string>[] =>
   tables.filter(({ kind, isHashed, name }) => (kind === 'current' ? isHashed : name !== 'command_outcomes'));
 
-/** The file is no backup, or an incomplete one. The message says what is wrong. */
+/** The file is not a backup, or is incomplete. */
 export class BackupRefused extends Error {
   override readonly name = 'BackupRefused';
 }

@@ -20,7 +20,7 @@ const maxBytes = 1024 ** 3;
 const mostTries = 5;
 const mediaTypes: ReadonlySet<string> = new Set(['application/gzip', 'application/x-gzip', 'application/octet-stream']);
 
-/** Makes a backup the state of this node, which is the only one of an empty cluster, without a restart of the process. */
+/** Restores a backup into an empty single-node cluster without restarting the process. */
 @Injectable()
 export class BackupRestore {
   #isBusy = false;
@@ -35,7 +35,8 @@ export class BackupRestore {
   ) {}
 
   async restore(request: Request, response: Response): Promise<Restored> {
-    if (this.#isBusy) reject('overloaded', { detail: 'Another backup is being restored here.', retryAfterSeconds: 5 });
+    if (this.#isBusy)
+      reject('overloaded', { detail: 'A restore is already in progress on this node.', retryAfterSeconds: 5 });
     this.#requireEmpty();
     requireGzip(request);
     this.#isBusy = true;
@@ -57,7 +58,7 @@ export class BackupRestore {
     }
   }
 
-  /** Another replica may write while this one stops, if only that it is there: then all is judged again. */
+  /** Retries because another replica may write while this one is stopping, even if only to announce itself. */
   async #install(checked: CheckedBackup, by: object): Promise<Restored> {
     for (let tries = 1; ; tries += 1) {
       try {
@@ -70,19 +71,19 @@ export class BackupRestore {
 
   async #replace({ backup, begin, install }: CheckedBackup, by: object): Promise<Restored> {
     const restored = await this.node.restart('A backup is being restored.', async (engine, dataSource) => {
-      // Checked again now that nothing is written any more: things may have changed while the body was read.
+      // Check again now that writes have stopped: the state may have changed while the body was being read.
       this.#requireEmpty();
       const { appliedIndex } = this.consensus;
       return engine.replace(dataSource, begin, appliedIndex, () => install(dataSource, this.registry));
     });
     const { clusterId, nodeId, index, takenAt } = backup;
-    this.logger.warn({ ...by, restored, from: { clusterId, nodeId, index, takenAt } }, 'a backup was restored');
+    this.logger.warn({ ...by, restored, from: { clusterId, nodeId, index, takenAt } }, 'backup restored');
     return restored;
   }
 
   #requireEmpty(): void {
     const { state, sharesDatabase } = this.consensus;
-    // Replicas that share a database notice, and load what was restored.
+    // Replicas that share a database detect the restore and reload, so they count as one node.
     requireEmptyCluster(state, sharesDatabase ? 1 : this.consensus.status().members.length);
   }
 }
@@ -90,7 +91,10 @@ export class BackupRestore {
 function requireGzip({ headers }: Request): void {
   const [type = ''] = (headers['content-type'] ?? '').split(';');
   if (mediaTypes.has(type.trim().toLowerCase()) && headers['content-encoding'] === undefined) return;
-  reject('unsupported-media-type', 'Send the backup as it is, as application/gzip and without a Content-Encoding.');
+  reject(
+    'unsupported-media-type',
+    'Send the backup file unchanged, as application/gzip and without a Content-Encoding header.',
+  );
 }
 
 async function* limitSize(request: Request): AsyncGenerator<Buffer> {
@@ -100,7 +104,7 @@ async function* limitSize(request: Request): AsyncGenerator<Buffer> {
     if (bytes > maxBytes)
       reject(
         'payload-too-large',
-        `The backup is larger than ${maxBytes} bytes: restore it with config-guardian restore.`,
+        `The backup is larger than ${maxBytes} bytes. Restore it with \`config-guardian restore\`.`,
       );
     yield chunk;
   }

@@ -27,13 +27,15 @@ export class BackupController {
     operationId: 'takeBackup',
     summary: 'Take a backup',
     description:
-      'Everything but the members: users, projects, schemas and configs with their whole history and the audit trail, as of X-Config-Index. Any node gives one, one at a time. System administrators.',
+      'Contains users, projects, schemas, configs with their full history, and the audit log, as of ' +
+      'X-Config-Index. Cluster membership is not included. Any node can take a backup, one at a time. Requires a ' +
+      'system administrator.',
   })
   @ReadsStream('application/gzip', {
-    description: 'A gzip of lines of JSON that ends with a checksum. One that breaks off has no end.',
+    description: 'Gzipped JSON Lines. The last line holds a checksum and is missing if the download was interrupted.',
     headers: {
-      'Content-Disposition': 'A name for the file.',
-      'X-State-Hash': 'Of the state in it; a restore answers with the same.',
+      'Content-Disposition': 'A suggested file name.',
+      'X-State-Hash': 'The state hash of the backup. A restore returns the same hash.',
     },
   })
   backup(@Res() response: Response, @Ctx() context: RequestContext) {
@@ -48,7 +50,9 @@ export class BackupController {
     operationId: 'restoreBackup',
     summary: 'Restore a backup',
     description:
-      'Into a new cluster of one node in which nobody has made anything. The backup is checked to its end before anything is touched; then the node answers 503 for a moment. Users and passwords are those of the backup afterwards. System administrators.',
+      'Restores into a new, empty single-node cluster. The whole backup is verified before anything changes, and ' +
+      'the node then briefly returns 503. Users and passwords are replaced by those in the backup. Requires a ' +
+      'system administrator.',
   })
   @TakesStream('application/gzip', RestoredDto, { problems: ['cluster-not-empty', 'backup-invalid'] })
   restore(@Req() request: Request, @Res({ passthrough: true }) response: Response) {

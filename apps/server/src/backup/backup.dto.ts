@@ -5,20 +5,21 @@ export class RestoredDto {
     type: 'integer',
     example: 2843107235914,
     description:
-      'Where the state stands now: far beyond the index of the backup, so that no index of another cluster is taken for one of this.',
+      "The log index after the restore. It is far above the backup's index, so that indexes from the old cluster " +
+      'cannot be mistaken for indexes from the new one.',
   })
   readonly index: number;
 
   @ApiProperty({
     example: '6a09e667f3bcc908b2fb1366ea957d3e3adec17512775099da2f590b0667322a',
-    description: 'Of the restored state; that of the backup.',
+    description: "The hash of the restored state. Equal to the backup's state hash.",
   })
   readonly stateHash: string;
 
-  @ApiProperty({ example: '1f2cbb55-9b04-4b1b-a6a1-6e7b0b4d3c55', description: 'Of the new cluster.' })
+  @ApiProperty({ example: '1f2cbb55-9b04-4b1b-a6a1-6e7b0b4d3c55', description: 'The ID of the new cluster.' })
   readonly clusterId: string;
 
-  @ApiProperty({ type: 'integer', example: 128, description: 'Rows of the backup, history included.' })
+  @ApiProperty({ type: 'integer', example: 128, description: 'The number of rows in the backup, including history.' })
   readonly rows: number;
 
   @ApiProperty({

@@ -19,7 +19,7 @@ const owner = { clusterId: 'restored', nodeId: 'node-9', incarnation: 'new' };
 const membership = '{"voters":["node-9#new"]}';
 const content = JSON.stringify({ text: '\u2028 é 😀', list: [1, 2.5] });
 
-describe('backups', () => {
+describe('backup and restore', () => {
   const databases: TestDatabase[] = [];
   const sources: DataSource[] = [];
   let directory: string;
@@ -68,7 +68,7 @@ describe('backups', () => {
     for (const database of databases.splice(0)) await database.drop();
   });
 
-  it('stand beyond what the node that takes them has applied in its own cluster', async () => {
+  it('restores at an index above the one that the target node has already applied', async () => {
     const ours = startIndexOf('another cluster', 10 ** 14);
     const options = { directory, clusterId: owner.clusterId, beyond: ours };
     const { snapshot } = await unpackBackup(Readable.from([zipped(lines)]), tables, options);
@@ -76,7 +76,7 @@ describe('backups', () => {
     expect(snapshot.index).toBeGreaterThan(ours);
   });
 
-  it('give another cluster the same rows, history and state hash, far beyond the old indexes', async () => {
+  it('restores the same rows, history and state hash into another cluster, far above the old indexes', async () => {
     const { backup, snapshot } = await unpack(zipped(lines));
     expect(backup).toMatchObject({ clusterId: 'cluster', nodeId: 'node-1', index: source.index });
     expect(snapshot.index).toBe(startIndexOf(owner.clusterId, source.index));
@@ -116,27 +116,35 @@ describe('backups', () => {
   });
 
   it.each([
-    ['nothing', () => Buffer.alloc(0), 'damaged or incomplete'],
-    ['something else', () => Buffer.from('not a gzip'), 'damaged or incomplete'],
-    ['another document', () => gzipSync('{"a":1}\n'), 'this is not a backup of Config Guardian'],
-    ['no JSON', () => gzipSync('abc\n'), 'a line that is not JSON'],
-    ['a newer format', () => gzipSync('{"kind":"config-guardian-backup","format":2}\n'), 'this release reads format 1'],
-    ['a file cut in the middle', () => zipped(lines).subarray(0, 200), 'damaged or incomplete'],
-    ['a backup without its last line', () => zipped(lines.slice(0, -1)), 'without its last line'],
-    ['a backup that goes on', () => zipped([...lines, lines[1] ?? '']), 'goes on after its end'],
-    ['a row too few', () => zipped(lines.filter((_, at) => at !== 1)), 'rows instead of'],
-    ['a changed row', () => zipped(lines.map((line) => line.replace('project-1', 'project-2'))), 'is wrong'],
+    ['an empty file', () => Buffer.alloc(0), 'damaged or incomplete'],
+    ['a file that is not gzipped', () => Buffer.from('not a gzip'), 'damaged or incomplete'],
+    ['another document', () => gzipSync('{"a":1}\n'), 'this is not a Config Guardian backup'],
+    ['invalid JSON', () => gzipSync('abc\n'), 'a line that is not valid JSON'],
     [
-      'a changed audit record',
+      'a newer format',
+      () => gzipSync('{"kind":"config-guardian-backup","format":2}\n'),
+      'this release supports only format 1',
+    ],
+    ['a truncated file', () => zipped(lines).subarray(0, 200), 'damaged or incomplete'],
+    ['a backup without a footer', () => zipped(lines.slice(0, -1)), 'the footer is missing'],
+    ['data after the footer', () => zipped([...lines, lines[1] ?? '']), 'data after its footer'],
+    ['a missing row', () => zipped(lines.filter((_, at) => at !== 1)), 'rows instead of'],
+    [
+      'a changed row',
+      () => zipped(lines.map((line) => line.replace('project-1', 'project-2'))),
+      'checksum does not match',
+    ],
+    [
+      'a modified audit record',
       () => zipped(lines.map((line) => line.replace('Rows were changed', 'Nothing was changed'))),
-      'was changed',
+      'was modified',
     ],
     [
       'an unknown table',
       () => zipped(lines.map((line) => line.replace('"schemas"', '"mysteries"'))),
-      'which this release does not know',
+      'unknown to this release',
     ],
-  ])('are refused with %s', async (_what, text, message) => {
+  ])('rejects %s', async (_what, text, message) => {
     const refused = unpack(text());
     await expect(refused).rejects.toThrow(BackupRefused);
     await expect(refused).rejects.toThrow(message);

@@ -9,8 +9,8 @@ import { users } from '../users/users.table';
 const many = (count: number, thing: string): string => `${count} ${thing}${count === 1 ? '' : 's'}`;
 
 /**
- * Rejects unless nothing would be lost if the whole state were replaced: a cluster of one node in which nobody has made
- * anything, and the first administrator is the only user. `members` are those of the configuration in force.
+ * Rejects unless the whole state can be replaced without losing data: the cluster has one node, no projects, schemas or
+ * configs, and no user except the first administrator. `members` is the size of the current Raft configuration.
  */
 export function requireEmptyCluster(state: StateView, members: number): void {
   const wanted = [...state.of(clusterMembers).all()].filter(({ standing }) => standing !== 'removed').length;

@@ -23,17 +23,17 @@ const fetchInto = (file: string): Promise<unknown> => {
 
 it.each([
   [
-    'in a folder that is not there',
+    'is in a directory that does not exist',
     '/nowhere/backup.gz',
-    '/nowhere/backup.gz cannot be written: there is no folder /nowhere.',
+    'Cannot write /nowhere/backup.gz: the directory /nowhere does not exist.',
   ],
-  ['that is a folder', tmpdir(), `${tmpdir()} is a folder. Name the file that is to be written there.`],
-])('asks for nothing when it is to write a file %s', async (_what, file, message) => {
+  ['is a directory', tmpdir(), `${tmpdir()} is a directory. Specify a file name.`],
+])('sends no request if the output path %s', async (_what, file, message) => {
   await expect(fetchInto(file)).rejects.toThrow(message);
   expect(asked).toEqual([]);
 });
 
-it('sends the password to the node alone, and nowhere that it is led on to', async () => {
+it('does not follow redirects, so the password reaches only the node', async () => {
   await expect(fetchInto(join(tmpdir(), 'never-written.gz'))).rejects.toThrow('cannot be reached');
   expect(asked).toEqual(['/v1/auth/login']);
 });

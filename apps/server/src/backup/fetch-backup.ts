@@ -7,15 +7,15 @@ import type { Unpacked } from './unpack-backup';
 
 export interface BackupRequest {
   readonly url: string;
-  /** `from`: the source of the password, for the message when it is wrong. */
+  /** `from` names the source of the password, for the error message if the login fails. */
   readonly credentials: { readonly email: string; readonly password: string; readonly from: string };
   readonly file: string;
-  /** Otherwise an existing file is left as it is. */
+  /** Whether an existing file may be overwritten. */
   readonly mayReplace: boolean;
   readonly tables: readonly TableDefinition<object, string>[];
 }
 
-/** The node returned no backup. The message says why. */
+/** The backup could not be downloaded or written. */
 export class BackupFailed extends Error {
   override readonly name = 'BackupFailed';
 
@@ -27,7 +27,7 @@ export class BackupFailed extends Error {
   }
 }
 
-/** Streams a backup into the file, which gets its name only when it is complete, checked and on disk. */
+/** Streams a backup into a temporary file, and renames it only once it is complete, verified and synced to disk. */
 export async function fetchBackup(request: BackupRequest): Promise<Unpacked & { readonly bytes: number }> {
   const file = resolve(request.file);
   const part = `${file}.part`;
@@ -47,19 +47,20 @@ export async function fetchBackup(request: BackupRequest): Promise<Unpacked & { 
   }
 }
 
-/** Checks the file name before any request is made. */
+/** Validates the output path before any request is made. */
 async function requirePlace({ file: given, mayReplace }: BackupRequest, file: string): Promise<void> {
   const folder = dirname(file);
-  if (!(await isFolder(folder))) throw new BackupFailed(`${given} cannot be written: there is no folder ${folder}.`);
-  if (await isFolder(file)) throw new BackupFailed(`${given} is a folder. Name the file that is to be written there.`);
+  if (!(await isFolder(folder)))
+    throw new BackupFailed(`Cannot write ${given}: the directory ${folder} does not exist.`);
+  if (await isFolder(file)) throw new BackupFailed(`${given} is a directory. Specify a file name.`);
   if (!mayReplace && (await exists(file)))
-    throw new BackupFailed(`${given} is there already. Choose another name, or say --force.`);
+    throw new BackupFailed(`${given} already exists. Choose another name, or use --force to overwrite it.`);
 }
 
 async function openBackup({ url, credentials }: BackupRequest): Promise<ReadableStream<Uint8Array>> {
   const accessToken = await logIn(url, credentials);
   const { body } = await send(url, '/v1/cluster/backup', { headers: { Authorization: `Bearer ${accessToken}` } });
-  if (!body) throw new BackupFailed('The node answered without a body.');
+  if (!body) throw new BackupFailed('The node returned an empty response.');
   return body;
 }
 
@@ -72,7 +73,8 @@ async function logIn(url: string, { email, password, from }: BackupRequest['cred
   const answer = await send(url, '/v1/auth/login', init).catch((error: unknown) => {
     if (!(error instanceof BackupFailed) || error.status !== 401) throw error;
     throw new BackupFailed(
-      `${error.message} It was asked as ${email} (ADMIN_EMAIL), with the password in ${from}: is that the one of today?`,
+      `${error.message} Tried to log in as ${email} (ADMIN_EMAIL) with the password from ${from}. Check that the ` +
+        'password is current.',
       error.status,
     );
   });
@@ -82,19 +84,22 @@ async function logIn(url: string, { email, password, from }: BackupRequest['cred
 async function send(url: string, path: string, init: RequestInit): Promise<Response> {
   let answer: Response;
   try {
-    // A redirect must not take the password elsewhere.
+    // Following a redirect could send the password to another host.
     answer = await fetch(new URL(path, url), { ...init, redirect: 'error' });
   } catch (error) {
     const { cause } = error as Error;
     if (url.startsWith('https:') && cause instanceof Error && /wrong version number|packet length/.test(cause.message))
-      throw new BackupFailed(`The node at ${url} does not speak HTTPS. Use ${url.replace('https:', 'http:')}.`);
+      throw new BackupFailed(`The node at ${url} does not support HTTPS. Use ${url.replace('https:', 'http:')}.`);
     throw new BackupFailed(
       `The node at ${url} cannot be reached: ${cause instanceof Error ? cause.message : String(error)}`,
     );
   }
   if (answer.ok) return answer;
   const { code, detail } = (await answer.json().catch(() => ({}))) as { code?: string; detail?: string };
-  throw new BackupFailed(`The node answered ${answer.status} ${code ?? ''} to ${path}: ${detail ?? ''}`, answer.status);
+  throw new BackupFailed(
+    `The node returned ${answer.status} ${code ?? ''} for ${path}: ${detail ?? ''}`,
+    answer.status,
+  );
 }
 
 async function write(body: ReadableStream<Uint8Array>, path: string): Promise<void> {
@@ -104,7 +109,7 @@ async function write(body: ReadableStream<Uint8Array>, path: string): Promise<vo
     await file.sync();
   } catch (error) {
     const { cause } = error as Error;
-    throw new BackupFailed(`The backup broke off: ${cause instanceof Error ? cause.message : String(error)}`);
+    throw new BackupFailed(`The backup was interrupted: ${cause instanceof Error ? cause.message : String(error)}`);
   } finally {
     await file.close();
   }

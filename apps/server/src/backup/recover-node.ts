@@ -16,34 +16,36 @@ import { firstEntry } from '../consensus/succession/first-entry';
 import { DatabaseSession } from '../database/database-session';
 import type { StoppedNode, StoppedState } from './stopped-node';
 
-/** The part of the cluster's state that this node has. Other nodes may have had more. */
+/** The cluster state that this node has. Other nodes may have been further ahead. */
 export interface Recovery {
   readonly identity: NodeIdentity;
-  /** The position of the database; the log continues from there. */
+  /** The position of the database. The log continues from there. */
   readonly stored: StatePosition;
   readonly lastIndex: number;
   readonly lastTerm: number;
   readonly term: number;
   readonly lastAt: string;
-  /** The other members by their node ids, with what is known of them. */
+  /** The other members, each with its `cluster_members` row if there is one. */
   readonly others: readonly { readonly nodeId: string; readonly row: ClusterMemberEntity | undefined }[];
 }
 
-/** This node cannot or need not be recovered. The message says why. */
+/** This node cannot be recovered, or does not need to be. */
 export class NotRecoverable extends Error {
   override readonly name = 'NotRecoverable';
 }
 
 export async function recoveryOf(node: StoppedNode): Promise<Recovery> {
   const { log } = node;
-  if (!log) throw new NotRecoverable('There is no log in DATA_DIR: this node was never a member of a cluster.');
+  if (!log) throw new NotRecoverable('DATA_DIR contains no log: this node has never been a member of a cluster.');
   const { machine, stored } = await node.state();
   const others = node
     .membersOf(machine)
     .map(nodeOf)
     .filter((nodeId) => nodeId !== node.nodeId);
   if (others.length === 0)
-    throw new NotRecoverable(`${node.nodeId} is the only member of its cluster and needs nobody's vote: start it.`);
+    throw new NotRecoverable(
+      `${node.nodeId} is the only member of its cluster, so it needs no recovery. Start it normally.`,
+    );
   const { index, term, lastAtMs } = machine.position;
   return {
     identity: log.identity,
@@ -56,10 +58,7 @@ export async function recoveryOf(node: StoppedNode): Promise<Recovery> {
   };
 }
 
-/**
- * Makes the node the only member of a new cluster, which keeps everything that the node has. Resolves with the new
- * identity.
- */
+/** Makes the node the only member of a new cluster, keeping all of its data. Resolves with the new identity. */
 export async function recover(node: StoppedNode, { identity: former }: Recovery): Promise<NodeIdentity> {
   const { identity, configuration } = loneMember(node.nodeId);
   const state = await node.state(isKept);
@@ -77,12 +76,12 @@ const ofTheMembers: ReadonlySet<string> = new Set(
   [addMember, announceMember, demoteMember, promoteMember, removeMember].map(({ type }) => type),
 );
 
-/** Members of the old cluster are not taken over. */
+/** Membership commands from the old cluster are dropped. */
 const isKept = ({ data }: CommittedEntry): boolean => data === null || !ofTheMembers.has(decodeEnvelope(data).type);
 
 /**
- * Writes in one transaction what the log has beyond the database, the new owner, and where its log begins. Members of
- * the old cluster do not belong to the new one until they have joined again.
+ * Writes three things in one transaction: the log entries that the database lacks, the new owner, and the start
+ * position of the new log. Members of the old cluster are deleted and must join again.
  */
 async function takeOver(
   { dataSource, registry }: StoppedNode,
@@ -92,13 +91,13 @@ async function takeOver(
   const rows = new PendingRows(dataSource, registry.tables).of(applied);
   const all = { position: start, membership, entries: applied.length, ...rows };
   const whose = 'UPDATE raft_meta SET cluster_id = $1, incarnation = $2 WHERE id = 1';
-  const also = [
+  const extraStatements = [
     { text: 'DELETE FROM cluster_members', values: [] },
     { text: whose, values: [identity.clusterId, identity.incarnation] },
   ];
   const session = await DatabaseSession.open(dataSource, 'config-guardian recover', undefined, { query_timeout: 0 });
   try {
-    const options = { durable: true, isPatient: true, windowLength: machine.window.length, also };
+    const options = { durable: true, disableTimeout: true, windowLength: machine.window.length, extraStatements };
     await writeBatch(session, [all], stored.index, options);
   } finally {
     session.close();

@@ -18,21 +18,21 @@ import type { Unpacked } from './unpack-backup';
 import { unpackBackup } from './unpack-backup';
 
 export interface Restored {
-  /** The log index of the restored state: far beyond that of the backup, see `startIndexOf`. */
+  /** The log index of the restored state. It is far above the backup's index; see `startIndexOf`. */
   readonly index: number;
   readonly stateHash: string;
   readonly rows: number;
-  /** Of the new cluster. */
+  /** The ID of the new cluster. */
   readonly clusterId: string;
   /** Problems that the restore cannot fix, such as secrets whose key this node lacks. */
   readonly warnings: readonly string[];
 }
 
-/** A backup that was checked to its end and lies ready to be installed. */
+/** A fully verified backup that is ready to be installed. */
 export interface CheckedBackup {
   readonly backup: BackupHeader;
   readonly rows: number;
-  /** How the new log begins. `install` fills the database, and must run while nothing else writes to it. */
+  /** The start of the new log. `install` fills the database and must run while nothing else writes to it. */
   readonly begin: LogContinuation;
   install(dataSource: DataSource, registry: CommandRegistry): Promise<Restored>;
 }
@@ -42,13 +42,13 @@ export interface RestoringNode {
   readonly nodeId: string;
   readonly registry: CommandRegistry;
   readonly keyring: Keyring;
-  /** The index that this process has reached. Requests that wait for an index in it must not see a lower one. */
+  /** The index that this process has applied. Requests that are waiting for an index must never see a lower one. */
   readonly appliedIndex?: number;
-  /** The tables are for all replicas, and not for one node. */
+  /** True if the tables belong to all replicas rather than to one node. */
   readonly sharesDatabase?: boolean;
 }
 
-/** Checks the backup, with its rows in files below `spool` until `use` has ended. Throws BackupRefused. */
+/** Verifies the backup and unpacks it under `spool`, where it stays until `use` finishes. Throws InvalidBackupError. */
 export async function withBackup<Result>(
   source: Readable,
   { spool, nodeId, registry, keyring, appliedIndex = 0, sharesDatabase = false }: RestoringNode,
@@ -62,9 +62,9 @@ export async function withBackup<Result>(
     const unpacked = await unpackBackup(source, registry.tables, { directory, clusterId, beyond: appliedIndex });
     const { clusterVersion } = unpacked.backup;
     if (clusterVersion > newestClusterVersion) {
-      const mine = `this build understands up to ${newestClusterVersion}`;
+      const mine = `but this build supports up to ${newestClusterVersion}`;
       throw new BackupRefused(
-        `the backup needs cluster version ${clusterVersion}, ${mine}: restore it with a newer one`,
+        `the backup requires cluster version ${clusterVersion}, ${mine}: restore it with a newer build`,
       );
     }
     const owner = sharesDatabase ? sharedOwner(clusterId) : first.identity;

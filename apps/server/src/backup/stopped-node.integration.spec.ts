@@ -44,7 +44,7 @@ const stamped = (data: Uint8Array): Uint8Array => {
   return Buffer.concat([header, data]);
 };
 
-/** The entries of a log, one after the other. */
+/** Builds a sequence of log entries. */
 class Entries {
   readonly all: LogEntry[] = [];
   #add(kind: LogEntry['kind'], data: Uint8Array): this {
@@ -80,7 +80,7 @@ class Entries {
   }
 }
 
-describe('a node that does not run', () => {
+describe('StoppedNode', () => {
   let database: TestDatabase;
   let source: DataSource;
   let dataDir: string;
@@ -101,7 +101,7 @@ describe('a node that does not run', () => {
     return StoppedNode.open({ nodeId, dataDir }, createRegistry(), kept as unknown as NodeDatabase);
   };
 
-  /** The node has all the entries in its log, and the first of them in its database. */
+  /** Sets up a stopped node with all entries in its log and the first `stored` entries in its database. */
   async function left({ all }: Entries, stored: number, voters = members): Promise<void> {
     const configuration = group(voters);
     writeContinuedLog(join(dataDir, 'log'), { identity, configuration, after: { index: 0, term: 0 }, entries: all });
@@ -126,7 +126,7 @@ describe('a node that does not run', () => {
     await persister.stop();
   }
 
-  /** Starts the log as the node would, and gives the state when it serves. */
+  /** Starts the log as the node would, and returns the state machine once it has caught up. */
   async function started(): Promise<StateMachine> {
     const log = await openRaftLog<null>({
       directory: join(dataDir, 'log'),
@@ -159,10 +159,10 @@ describe('a node that does not run', () => {
       .announce('node-2')
       .project('stored')
       .announce('node-3')
-      .project('in the log alone')
+      .project('only in the log')
       .configuration(members);
 
-  it('goes on alone with all it holds, in its database and in its log, and with none of the other members', async () => {
+  it('recovers as a single-node cluster with all data from its database and log', async () => {
     await left(grown(), 5);
     const node = await open();
     const recovery = await recoveryOf(node);
@@ -180,7 +180,7 @@ describe('a node that does not run', () => {
     const { state, position, membership } = await started();
     expect([...state.tables].find(({ definition }) => definition.name === 'cluster_members')?.size).toBe(0);
     expect([...state.tables].find(({ definition }) => definition.name === 'projects')?.size).toBe(2);
-    // The succession, and the entry with which the only voter begins its term.
+    // Two entries follow: the succession, and the no-op that starts the only voter's term.
     const startIndex = startIndexOf(now.clusterId, 8);
     expect(position.index).toBe(startIndex + 2);
     expect([...state.of(formerClusters).all()]).toMatchObject([
@@ -190,7 +190,7 @@ describe('a node that does not run', () => {
     expect((await databaseRows(source))['cluster_members']).toEqual([]);
   });
 
-  it('has in its database what was in its log alone, and gives no index of its old cluster again', async () => {
+  it('writes log-only entries to the database and never reuses an index of the old cluster', async () => {
     await left(grown(), 2);
     const node = await open();
     const { clusterId } = await recover(node, await recoveryOf(node));
@@ -211,7 +211,7 @@ describe('a node that does not run', () => {
     expect(() => given.refuseForeign(start.index + 1)).not.toThrow();
   });
 
-  it('changes nothing when it is only looked at', async () => {
+  it('changes nothing when a recovery is only planned', async () => {
     await left(grown(), 5);
     const node = await open();
     await recoveryOf(node);
@@ -222,7 +222,7 @@ describe('a node that does not run', () => {
     log.close();
   });
 
-  it('is not opened under the name of another, which would count it among the lost', async () => {
+  it("rejects another node's NODE_ID, which would count this node as lost", async () => {
     await left(grown(), 5);
     await expect(open('node-2')).rejects.toThrow(/belongs to node node-1, not to node-2.*set NODE_ID=node-1/);
     await (await open()).close();
@@ -235,7 +235,7 @@ describe('a node that does not run', () => {
     await node.close();
   });
 
-  it('is not empty when a project is in the log and not yet in the database', async () => {
+  it('is not empty when a project is in the log but not yet in the database', async () => {
     await left(new Entries().noOp().admin().project('shop'), 2, members.slice(0, 1));
     const node = await open();
     const { machine, stored } = await node.state();
@@ -244,7 +244,7 @@ describe('a node that does not run', () => {
     await node.close();
   });
 
-  it('is empty with its first administrator, and not with another member', async () => {
+  it('is empty with only the first administrator, but not with a second member', async () => {
     await left(new Entries().noOp().admin().announce('node-1'), 1, members.slice(0, 1));
     const node = await open();
     const { machine } = await node.state();
@@ -253,7 +253,7 @@ describe('a node that does not run', () => {
     await node.close();
   });
 
-  it('is not touched while it runs', async () => {
+  it('cannot be opened while the node is running', async () => {
     await left(grown(), 5);
     const running = await StoppedLog.open(join(dataDir, 'log'));
     await expect(open()).rejects.toThrow(DirectoryInUse);

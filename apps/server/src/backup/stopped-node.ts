@@ -26,7 +26,7 @@ export interface StoppedState {
   readonly applied: readonly Applied[];
 }
 
-/** Log and database of a node that does not run, and cannot start as long as this has them. */
+/** Offline access to a node's log and database. The node cannot start while this holds its locks. */
 export class StoppedNode {
   private constructor(
     readonly nodeId: string,
@@ -38,7 +38,7 @@ export class StoppedNode {
     private held: { readonly log?: StoppedLog; release(): void },
   ) {}
 
-  /** Rejects with DirectoryInUse while the node runs. The node is as a start would find it, migrations included. */
+  /** Throws DirectoryInUse if the node is running. Prepares the node as a normal start would, including migrations. */
   static async open(
     { nodeId, dataDir }: { readonly nodeId: string; readonly dataDir: string },
     registry: CommandRegistry,
@@ -47,8 +47,8 @@ export class StoppedNode {
     const logDirectory = join(dataDir, 'log');
     const unlock = await lockDirectory(dataDir);
     try {
-      // Before the database is touched: only the lock of the directory reveals a running node whose database is
-      // elsewhere.
+      // Check the log's lock before touching the database. If the node is running against another database, only this
+      // lock reveals it.
       (await hold(logDirectory, nodeId)).release();
       const dataSource = await database.start([...registry.tables.map(({ entity }) => entity), RaftMetaEntity]);
       await settleHeld(logDirectory, dataSource);
@@ -61,12 +61,15 @@ export class StoppedNode {
     }
   }
 
-  /** Undefined for a node that was never started. */
+  /** Undefined if the node has never been started. */
   get log(): StoppedLog | undefined {
     return this.held.log;
   }
 
-  /** The state after everything in the database and the log, committed or not, and the position of the database. */
+  /**
+   * Returns the state after applying the whole log, committed or not, on top of the database, plus the database's
+   * position.
+   */
   async state(keeps: (entry: CommittedEntry) => boolean = () => true): Promise<StoppedState> {
     const { log } = this;
     const identity = log?.identity ?? (await this.#meta());
@@ -82,14 +85,14 @@ export class StoppedNode {
     return { machine, stored, applied };
   }
 
-  /** The members at the end of what the log holds. */
+  /** Returns the members as of the last log entry. */
   membersOf(machine: StateMachine): readonly string[] {
     const text = machine.membership === '' ? this.log?.membership : machine.membership;
     const { voters = [], learners = [], outgoing = [] } = JSON.parse(text || '{}') as Partial<Membership>;
     return [...new Set([...voters, ...outgoing, ...learners])];
   }
 
-  /** Replaces log and database. The old ones are no longer this node's. */
+  /** Replaces the node's log and database contents. */
   async replace<Result>(begin: LogContinuation, changeDatabase: () => Promise<Result>): Promise<Result> {
     return swapLog(this.logDirectory, begin, async () => {
       const result = await changeDatabase();
@@ -105,7 +108,7 @@ export class StoppedNode {
     this.unlock();
   }
 
-  /** Without a log, the database says what the node has. */
+  /** Without a log, the bounds come from the database. */
   async #databaseBounds(): Promise<{ readonly firstIndex: number; readonly lastIndex: number }> {
     const { appliedIndex = 0 } = (await this.#meta()) ?? {};
     return { firstIndex: appliedIndex + 1, lastIndex: appliedIndex };
@@ -133,9 +136,10 @@ async function hold(logDirectory: string, nodeId: string): Promise<{ readonly lo
     const { nodeId: owner } = log.identity;
     if (owner === nodeId) return { log, release: () => log.close() };
     log.close();
-    // In a shell the variables of the service are missing, and NODE_ID defaults to that of the first node.
+    // An operator's shell usually lacks the service's variables, so NODE_ID defaults to the first node's ID.
     throw new LogMismatch(
-      `The log in ${logDirectory} belongs to node ${owner}, not to ${nodeId}. Nothing was changed: set NODE_ID=${owner}, and all else as the node has it.`,
+      `The log in ${logDirectory} belongs to node ${owner}, not to ${nodeId}. Nothing was changed: set NODE_ID=${owner} ` +
+        "and use that node's other settings too.",
     );
   }
   new RealFileSystem().makeDirectory(logDirectory);

@@ -16,7 +16,7 @@ import type { BackupFooter, BackupHeader } from './backup-format';
 import { tablesInBackup, BackupRefused } from './backup-format';
 
 const flushChars = 1 << 20;
-/** Four times the largest content that a node can be set to take. */
+/** Four times the highest content size limit that a node can be configured with. */
 const maxLineBytes = 256 * 1024 ** 2;
 
 type Kind = 'current' | 'history';
@@ -24,7 +24,7 @@ type Sink = (kind: Kind, text: string) => Promise<unknown>;
 
 export interface Unpacked {
   readonly backup: BackupHeader;
-  /** The header of the snapshot that is installed from it. */
+  /** The header of the snapshot that is built from the backup. */
   readonly snapshot: SnapshotHeader;
   readonly rows: number;
 }
@@ -32,13 +32,13 @@ export interface Unpacked {
 export interface UnpackedFor {
   readonly directory: string;
   readonly clusterId: string;
-  /** An index that the state must stand beyond, besides those of the backup. */
+  /** The restored index must be greater than this, as well as greater than the backup's index. */
   readonly beyond?: number;
 }
 
 /**
- * Checks a backup from its first line to its last, and lays it out in `directory` as a snapshot with which the cluster
- * `clusterId` can begin. Throws BackupRefused before anything else was touched.
+ * Verifies the whole backup and writes it to `directory` as the initial snapshot for cluster `clusterId`. Throws
+ * InvalidBackupError without changing anything outside `directory`.
  */
 export async function unpackBackup(
   source: Readable,
@@ -58,13 +58,13 @@ export async function unpackBackup(
   }
 }
 
-/** Runs the same checks and keeps nothing. */
+/** Runs the same checks without writing anything. */
 export const checkBackup = (source: Readable, tables: readonly TableDefinition<object, string>[]): Promise<Unpacked> =>
   unpack(source, new Unpacking(tables, () => Promise.resolve(), '', 0));
 
 async function unpack(source: Readable, unpacking: Unpacking): Promise<Unpacked> {
   const unzipped = createGunzip();
-  // If the source ends early, the reader must fail; if the reader stops early, the source must end.
+  // If the source ends early, the reader must fail. If the reader stops early, the source must be closed.
   const piped = pipeline(source, unzipped);
   piped.catch(() => undefined);
   try {
@@ -82,7 +82,8 @@ async function unpack(source: Readable, unpacking: Unpacking): Promise<Unpacked>
 function refusalOf(error: unknown): unknown {
   const { code, message } = error as NodeJS.ErrnoException;
   if (code?.startsWith('Z_')) return new BackupRefused(`the backup is damaged or incomplete: ${message}`);
-  if (error instanceof SyntaxError) return new BackupRefused(`the backup has a line that is not JSON: ${message}`);
+  if (error instanceof SyntaxError)
+    return new BackupRefused(`the backup has a line that is not valid JSON: ${message}`);
   if (error instanceof RangeError) return new BackupRefused(`the backup has a line that is too long: ${message}`);
   return error;
 }
@@ -107,7 +108,7 @@ class Unpacking {
   }
 
   async readLine(line: string): Promise<void> {
-    if (this.#footer) throw new BackupRefused('the backup goes on after its end');
+    if (this.#footer) throw new BackupRefused('the backup has data after its footer');
     const value = JSON.parse(line) as Partial<BackupHeader & BackupFooter & SnapshotRow>;
     if (!this.#backup) this.#begin(value as BackupHeader);
     else if (value.end) this.#footer = value as BackupFooter;
@@ -118,12 +119,12 @@ class Unpacking {
   async end(): Promise<Unpacked> {
     const [backup, snapshot, footer] = [this.#backup, this.#snapshot, this.#footer];
     if (!backup || !snapshot) throw new BackupRefused('the backup is empty');
-    if (!footer) throw new BackupRefused(`the backup ends after ${this.#rows} rows, without its last line`);
+    if (!footer) throw new BackupRefused(`the backup is truncated after ${this.#rows} rows: the footer is missing`);
     if (footer.rows !== this.#rows)
       throw new BackupRefused(`the backup has ${this.#rows} rows instead of ${footer.rows}`);
-    if (footer.sha256 !== this.#hash.digest('hex')) throw new BackupRefused('the checksum of the backup is wrong');
+    if (footer.sha256 !== this.#hash.digest('hex')) throw new BackupRefused("the backup's checksum does not match");
     if (this.#auditHead.hash !== backup.auditHead.hash) {
-      throw new BackupRefused('the audit records of the backup do not lead to its audit head');
+      throw new BackupRefused("the backup's audit records do not match its audit head");
     }
     await this.#flush('current', 0);
     await this.#flush('history', 0);
@@ -132,8 +133,9 @@ class Unpacking {
 
   #begin(header: BackupHeader): void {
     const { kind, format } = header as Partial<BackupHeader>;
-    if (kind !== 'config-guardian-backup') throw new BackupRefused('this is not a backup of Config Guardian');
-    if (format !== 1) throw new BackupRefused(`the backup has format ${String(format)}, this release reads format 1`);
+    if (kind !== 'config-guardian-backup') throw new BackupRefused('this is not a Config Guardian backup');
+    if (format !== 1)
+      throw new BackupRefused(`the backup has format ${String(format)}, but this release supports only format 1`);
     this.#backup = header;
     const { term, lastAtMs, auditHead, clusterVersion, rowHash } = header;
     const index = startIndexOf(this.clusterId, Math.max(header.index, this.beyond));
@@ -143,7 +145,7 @@ class Unpacking {
 
   async #row({ table, row }: SnapshotRow, line: string): Promise<void> {
     const kind = this.#kinds.get(table);
-    if (!kind) throw new BackupRefused(`the backup has rows of ${table}, which this release does not know`);
+    if (!kind) throw new BackupRefused(`the backup contains table ${table}, which is unknown to this release`);
     this.#rows += 1;
     if (table === 'audit_records') this.#chain(row as AuditRecordEntity);
     this.#buffers[kind] += `${line}\n`;
@@ -152,7 +154,7 @@ class Unpacking {
 
   #chain({ hash, previousHash, ...record }: AuditRecordEntity): void {
     const isNext = previousHash === this.#auditHead.hash && hash === auditHash(record, previousHash);
-    if (!isNext) throw new BackupRefused(`the audit record ${record.index} of the backup was changed`);
+    if (!isNext) throw new BackupRefused(`audit record ${record.index} in the backup was modified`);
     this.#auditHead = { index: record.index, hash };
   }
 

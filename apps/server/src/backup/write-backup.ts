@@ -16,13 +16,13 @@ export interface BackupOrigin {
   readonly release: string;
   readonly takenAt: string;
   /**
-   * The current rows are buffered in files here, so that the transaction that reads them is short, however slow the
-   * client is.
+   * Directory in which the current rows are buffered, so that the transaction that reads them stays short even if the
+   * client is slow.
    */
   readonly spool: string;
 }
 
-/** The lines of a backup of what the database holds now, some at a time, before compression. */
+/** Yields an uncompressed backup of the database's current contents, a few lines at a time. */
 export async function* writeBackup(
   dataSource: DataSource,
   tables: readonly TableDefinition<object, string>[],

@@ -2,7 +2,7 @@ import type { ConsensusNode } from '../consensus/consensus-node';
 import type { PeerNetwork } from '../consensus/peers/peer-network';
 import { ClockComparison } from './clock-comparison';
 
-/** Answers of the others, by how far their clocks are ahead; none for a member that is down. */
+/** `aheadMs` says how far each peer's clock is ahead. A peer without an entry is down. */
 function aComparison(aheadMs: Readonly<Record<string, number>>): ClockComparison {
   const members = ['node-1', 'node-2', 'node-3'].map((nodeId) => ({ nodeId }));
   const ask = (nodeId: string) =>
@@ -13,16 +13,16 @@ function aComparison(aheadMs: Readonly<Record<string, number>>): ClockComparison
   return new ClockComparison(node, { ask, identity: { nodeId: 'node-1' } } as unknown as PeerNetwork);
 }
 
-describe('the clocks of the members', () => {
+describe('ClockComparison', () => {
   beforeEach(() => jest.useFakeTimers({ now: 1_000_000 }));
   afterEach(() => jest.useRealTimers());
 
   it.each([
-    ['one is ahead', { 'node-2': 60_000, 'node-3': 10 }, 60_000],
-    ['this one is ahead', { 'node-2': -60_000, 'node-3': -59_990 }, 0],
-    ['one does not answer', { 'node-3': 5_000 }, 5_000],
-    ['nobody answers', {}, undefined],
-  ])('%s', async (_, aheadMs, behindMs) => {
+    ['one peer is ahead', { 'node-2': 60_000, 'node-3': 10 }, 60_000],
+    ['this node is ahead', { 'node-2': -60_000, 'node-3': -59_990 }, 0],
+    ['one peer does not respond', { 'node-3': 5_000 }, 5_000],
+    ['no peer responds', {}, undefined],
+  ])('reports how far this clock is behind when %s', async (_, aheadMs, behindMs) => {
     const clocks = aComparison(aheadMs);
     await clocks.compare();
     expect(clocks.behindMs).toBe(behindMs);

@@ -7,14 +7,14 @@ const clockMethod = 'cluster/clock';
 const intervalMs = 10_000;
 const askMs = 1_000;
 
-/** Milliseconds since the epoch, by the clock of the machine that answers. */
+/** Milliseconds since the epoch on the responding node's clock. */
 interface ClockAnswer {
   readonly at: number;
 }
 
 /**
- * Compares the clock of this machine with those of the other members. The time of the log stays ahead for a while after
- * a wrong clock was corrected, so it does not say whether a clock is still wrong.
+ * Compares this node's clock with those of the other members. Log time cannot be used for this, because it stays ahead
+ * for a while after a wrong clock is corrected.
  */
 @Injectable()
 export class ClockComparison implements OnModuleInit, OnApplicationBootstrap, OnModuleDestroy {
@@ -27,7 +27,7 @@ export class ClockComparison implements OnModuleInit, OnApplicationBootstrap, On
     private readonly network: PeerNetwork,
   ) {}
 
-  /** How far the clock that is furthest ahead differs from this one; undefined while no other member answers. */
+  /** How far this clock is behind the fastest peer's clock. Undefined if no peer responds. */
   get behindMs(): number | undefined {
     return this.#behindMs;
   }
@@ -49,7 +49,7 @@ export class ClockComparison implements OnModuleInit, OnApplicationBootstrap, On
     clearTimeout(this.#timer);
   }
 
-  /** Asks all other members once. */
+  /** Queries every other member once. */
   async compare(): Promise<void> {
     const others = this.node.log.status().members.filter(({ nodeId }) => nodeId !== this.network.identity.nodeId);
     const answers = await Promise.all(others.map(({ nodeId }) => this.#ask(nodeId)));
@@ -64,7 +64,7 @@ export class ClockComparison implements OnModuleInit, OnApplicationBootstrap, On
     this.#timer.unref();
   }
 
-  /** How far the clock of this member is ahead. A member of an earlier release does not know the question. */
+  /** Returns how far the peer's clock is ahead. Older releases do not support this request. */
   async #ask(nodeId: string): Promise<number | undefined> {
     const sentAt = Date.now();
     try {

@@ -23,7 +23,7 @@ import type { WaitingNodes } from './waiting-nodes';
 
 const addresses = (nodeId: string) => ({ raftAddress: `${nodeId}:7400`, apiAddress: `http://${nodeId}:8080` });
 
-/** Three voters. The third died before it announced itself, and never connected to this node. */
+/** Three voters. The third crashed before announcing itself and never connected to this node. */
 function aClusterWithASilentMember(waiting: object = {}) {
   const machine = aMachine(usersFeature, clusterFeature);
   machine.run(createFirstAdmin, { userId: 'root', email: 'root@example.com', passwordHash: 'hash' });
@@ -67,10 +67,10 @@ function aClusterWithASilentMember(waiting: object = {}) {
   };
 }
 
-describe('a member that died before it announced itself', () => {
+describe('a member that crashed before announcing itself', () => {
   const context = () => ({ deadline: Deadline.after(5_000) }) as RequestContext;
 
-  it('is removed like any other, and stays on record', async () => {
+  it('can be removed like any other member, and keeps its row', async () => {
     const { machine, changes } = aClusterWithASilentMember();
     await expect(changes.remove('node-3', context())).resolves.toBe('the cluster');
     expect(machine.state.of(clusterMembers).get('node-3')).toMatchObject({
@@ -78,7 +78,7 @@ describe('a member that died before it announced itself', () => {
     });
   });
 
-  it('leaves its node id to no other disk', async () => {
+  it('keeps its node ID, which a node with another disk cannot reuse', async () => {
     const waiting = {
       nodeId: 'node-3',
       incarnation: 'second',
@@ -92,7 +92,7 @@ describe('a member that died before it announced itself', () => {
     expect(machine.state.of(clusterMembers).get('node-3')).toMatchObject({ incarnation: 'first', standing: 'voter' });
   });
 
-  it('is not taken for one that never was', async () => {
+  it('is distinguished from a node that was never a member', async () => {
     const { changes } = aClusterWithASilentMember();
     await expect(changes.remove('node-4', context())).rejects.toMatchObject({ code: 'member-not-found' });
   });

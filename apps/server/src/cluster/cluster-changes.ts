@@ -25,7 +25,10 @@ const pollIntervalMs = 25;
 const askLeaderMs = 1_000;
 const whole = { level: 'linearizable' } as const;
 
-/** Changes members and leadership. The log decides each change, then the caller waits until it is in force. */
+/**
+ * Changes membership and leadership. Each change is committed to the log, and the caller then waits for it to take
+ * effect.
+ */
 @Injectable()
 export class ClusterChanges {
   constructor(
@@ -50,14 +53,14 @@ export class ClusterChanges {
       }
       await this.waiting.invite(member);
     }
-    return this.#inForce(context, `${dto.id} takes part`, ({ members }) =>
+    return this.#inForce(context, `${dto.id} has not joined yet`, ({ members }) =>
       members.some(({ nodeId }) => nodeId === dto.id),
     );
   }
 
   async remove(nodeId: string, context: RequestContext): Promise<ClusterDto> {
     await this.#takeVote(removeMember, nodeId, context);
-    return this.#inForce(context, `${nodeId} is out`, ({ members }) =>
+    return this.#inForce(context, `${nodeId} has not been removed yet`, ({ members }) =>
       members.every((member) => member.nodeId !== nodeId),
     );
   }
@@ -65,14 +68,16 @@ export class ClusterChanges {
   async promote(nodeId: string, context: RequestContext): Promise<ClusterDto> {
     this.#requireMembers();
     await this.#change(promoteMember, nodeId, context);
-    return this.#inForce(context, `${nodeId} votes, which it does as soon as it has caught up`, ({ members }) =>
-      members.some((member) => member.nodeId === nodeId && member.role === 'voter'),
+    return this.#inForce(
+      context,
+      `${nodeId} is not a voter yet. It becomes one as soon as it has caught up`,
+      ({ members }) => members.some((member) => member.nodeId === nodeId && member.role === 'voter'),
     );
   }
 
   async demote(nodeId: string, context: RequestContext): Promise<ClusterDto> {
     await this.#takeVote(demoteMember, nodeId, context);
-    return this.#inForce(context, `${nodeId} votes no more`, ({ members }) =>
+    return this.#inForce(context, `${nodeId} is still a voter`, ({ members }) =>
       members.every((member) => member.nodeId !== nodeId || member.role === 'learner'),
     );
   }
@@ -83,14 +88,14 @@ export class ClusterChanges {
     const isRepeated = this.consensus.findRepeated(context) !== undefined;
     const isThere = to !== null && leaderId === to;
     if (!isRepeated && !isThere) {
-      if (voters.length < 2) reject('last-voter', 'There is no other voter to hand leadership over to.');
+      if (voters.length < 2) reject('last-voter', 'There is no other voter to transfer leadership to.');
       if (to !== null && voters.includes(to)) await this.#requireAlive(to);
-      // Replicas of a shared database have no rows, so the command names none.
+      // Replicas that share a database have no member rows, so the command has no target.
       const isShared = this.consensus.sharesDatabase;
       await this.consensus.execute(transferLeadership, { to: isShared ? null : to }, context);
       if (isShared) await this.replicas.passLease(to);
     }
-    return this.#inForce(context, `${to ?? 'another node'} leads`, (now) =>
+    return this.#inForce(context, `${to ?? 'another node'} is not the leader yet`, (now) =>
       to === null ? isRepeated || (now.leaderId !== null && now.term > term) : now.leaderId === to,
     );
   }
@@ -99,7 +104,7 @@ export class ClusterChanges {
     if (this.consensus.sharesDatabase) reject('replicas-come-and-go');
   }
 
-  /** Takes a vote away, so enough live voters must remain without it. */
+  /** Removes or demotes a node, provided that enough live voters remain. */
   async #takeVote(
     command: CommandDefinition<{ readonly nodeId: string }, MemberView>,
     nodeId: string,
@@ -124,7 +129,8 @@ export class ClusterChanges {
   }
 
   /**
-   * A change that waits for more live voters does not count as running: the requested change may be what it waits for.
+   * A change that is blocked by a lack of live voters does not count as in progress, because the requested change may
+   * unblock it.
    */
   async #requireNoChange(): Promise<void> {
     const { configuration, commitIndex } = this.consensus.status();
@@ -140,26 +146,30 @@ export class ClusterChanges {
   async #requireQuorumWithout(nodeId: string): Promise<void> {
     const { voters } = this.consensus.status();
     if (!voters.includes(nodeId)) return;
-    // Another member may be about to become a voter.
-    if (voters.length === 1) reject('last-voter', `${nodeId} is the only node that votes now.`);
+    // Checked here because the recorded state may include a member that is not a voter yet.
+    if (voters.length === 1) reject('last-voter', `${nodeId} is currently the only voter.`);
     const alive = await this.#nodesAlive();
     if (!endangersQuorum(voters, nodeId, alive)) return;
     const dead = voters.filter((voter) => voter !== nodeId && !alive.includes(voter));
     reject(
       'quorum-at-risk',
-      `Without ${nodeId} too few voters would be left that live: ${dead.join(', ')} cannot be reached.`,
+      `Too few live voters would remain without ${nodeId}: ${dead.join(', ')} cannot be reached.`,
     );
   }
 
-  /** A voter that cannot be reached cannot take over: the leader would only refuse writes until it gives up. */
+  /** An unreachable voter cannot take over, and the leader would reject writes until the transfer timed out. */
   async #requireAlive(nodeId: string): Promise<void> {
     if ((await this.#nodesAlive()).includes(nodeId)) return;
-    reject('not-ready', { detail: `${nodeId} cannot be reached, so it cannot lead.`, retryAfterSeconds: 1 });
+    reject('not-ready', {
+      detail: `${nodeId} cannot be reached, so it cannot become the leader.`,
+      retryAfterSeconds: 1,
+    });
   }
 
   async #nodesAlive(): Promise<readonly string[]> {
     const progress = await this.knowledge.ask(askLeaderMs);
-    if (!progress) return reject('no-leader', 'The leader, who knows which members live, does not answer.');
+    if (!progress)
+      return reject('no-leader', 'Cannot determine which members are alive: the leader is not responding.');
     const living = this.knowledge.assess(progress).filter(({ isActive }) => isActive);
     const { members } = this.consensus.status();
     const alive = members.filter(({ member }) => living.some((one) => one.member === member));
@@ -176,7 +186,7 @@ export class ClusterChanges {
       if (status.configuration.outgoing.length === 0 && isSo(status)) return this.view.read(whole);
       if (deadline.remainingMs <= pollIntervalMs)
         reject('outcome-unknown', {
-          detail: `It was decided, but it is not so yet that ${what}.`,
+          detail: `The change was committed, but ${what}.`,
           retryAfterSeconds: 1,
         });
       await delay(pollIntervalMs);

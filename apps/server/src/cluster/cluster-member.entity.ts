@@ -1,7 +1,7 @@
 import { Column, Entity, PrimaryColumn } from 'typeorm';
 import { StampedEntity } from '../database/stamped.entity';
 
-/** The wanted role of a node. The leader changes the Raft configuration to match, one change at a time. */
+/** The desired role of a node. The leader changes the Raft configuration to match, one change at a time. */
 export type Standing = 'voter' | 'learner' | 'removed';
 
 @Entity({

@@ -1,7 +1,9 @@
 import { defineTable, stamps } from '../consensus/state/table-definition';
 import { ClusterMemberEntity } from './cluster-member.entity';
 
-/** Local to the cluster: two clusters with the same content have different members and the same state hash. */
+/**
+ * Excluded from the state hash, so that two clusters with the same content but different members have the same hash.
+ */
 export const clusterMembers = defineTable<ClusterMemberEntity>()({
   name: 'cluster_members',
   entity: ClusterMemberEntity,

@@ -22,7 +22,7 @@ function aCluster(...versions: readonly number[]) {
 }
 
 describe('the cluster version', () => {
-  it('is raised when every member understands the new one, and never lowered', () => {
+  it('is raised once every member supports the new version, and is never lowered', () => {
     const machine = aCluster(2, 2);
     expect(machine.state.clusterVersion).toBe(1);
     const before = machine.machine.hash;
@@ -32,14 +32,14 @@ describe('the cluster version', () => {
     expect(machine.run(raiseVersion, { clusterVersion: 1 })).toEqual({ clusterVersion: 2 });
   });
 
-  it('stays as long as one member runs the old build', () => {
+  it('is not raised while a member runs the old build', () => {
     const machine = aCluster(2, 1);
     expect(machine.run(raiseVersion, { clusterVersion: 2 })).toEqual({ clusterVersion: 1 });
     machine.run(announceMember, node('node-2', 2));
     expect(machine.run(raiseVersion, { clusterVersion: 2 })).toEqual({ clusterVersion: 2 });
   });
 
-  it('keeps out a node that is too old for it', () => {
+  it('rejects a node that is too old', () => {
     const machine = aCluster(2);
     machine.run(raiseVersion, { clusterVersion: 2 });
     expect(machine.refused(announceMember, node('node-2', 1))).toBe('node-not-joinable');
@@ -59,18 +59,19 @@ describe('the cluster version', () => {
     expect(machine.state.clusterVersion).toBe(1);
   });
 
-  it('halts a build that does not understand it, whether it applies the change or finds it in its database', () => {
+  it('halts a build that does not support it, both when applying the change and when loading the database', () => {
     const next = newestClusterVersion + 1;
     const machine = aCluster(next);
     expect(() => machine.append(raiseVersion, { clusterVersion: next })).toThrow(
-      `the cluster runs at cluster version ${next}, this build (${release}) understands up to ${newestClusterVersion}: start a newer build`,
+      `the cluster runs at cluster version ${next}, but this build (${release}) supports up to ` +
+        `${newestClusterVersion}: start a newer build`,
     );
     const { position } = machine.machine;
     expect(() => aCluster().machine.restore({ ...position, clusterVersion: next }, '')).toThrow('start a newer build');
   });
 });
 
-describe('a command with versions', () => {
+describe('a versioned command', () => {
   const common = {
     type: 'lamp.paint',
     requires: theSystem,
@@ -82,14 +83,14 @@ describe('a command with versions', () => {
     before: { command: first, payload: ({ colour }) => ({ colour }) },
   });
 
-  it('is proposed as the newest that the cluster understands', () => {
+  it('is proposed in the newest version that the cluster supports', () => {
     const wish = { colour: 'red', gloss: true };
     expect(proposable(second, wish, 1)).toEqual({ type: 'lamp.paint', version: 1, payload: { colour: 'red' } });
     expect(proposable(second, wish, 2)).toEqual({ type: 'lamp.paint', version: 2, payload: wish });
     expect(proposable(second, wish, 3)).toEqual({ type: 'lamp.paint', version: 2, payload: wish });
   });
 
-  it('is refused where no version of it is old enough', () => {
+  it('is rejected if the cluster supports none of its versions', () => {
     const alone: CommandDefinition<{ colour: string }, null> = { ...first, since: 2 };
     expect(() => proposable(alone, { colour: 'red' }, 1)).toThrow(
       expect.objectContaining({ code: 'cluster-upgrading' }),

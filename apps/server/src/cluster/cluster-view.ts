@@ -11,7 +11,7 @@ import { LeaderKnowledge } from './leader-knowledge';
 import type { Progress } from './leader-knowledge';
 import { PeerDirectory } from './peer-directory';
 
-/** How long to wait for the leader, which may be gone. */
+/** How long to wait for the leader, which may be down. */
 const askLeaderMs = 500;
 
 /** The cluster as this node sees it. */
@@ -25,7 +25,7 @@ export class ClusterView {
     private readonly keys: KeyComparison,
   ) {}
 
-  /** A local read tells what this node knows by itself. */
+  /** A local read does not contact the leader. */
   async read({ level }: Pick<ReadConsistency, 'level'>): Promise<ClusterDto> {
     const progress = await this.knowledge.ask(level === 'local' ? 0 : askLeaderMs);
     const { clusterId, nodeId, role, term, leaderId, commitIndex, members } = this.consensus.status();
@@ -42,8 +42,8 @@ export class ClusterView {
   #member(inForce: LogMember, leaderId: string | null, progress: readonly Progress[] | null): MemberDto {
     const { nodeId: id, member, role } = inForce;
     const row = this.consensus.state.of(clusterMembers).get(id);
-    // A first member that has not announced itself yet is only known from its handshake; a replica that shares its database
-    // with others from what it tells there.
+    // A founding member that has not announced itself yet is known only from its handshake. A replica that shares the
+    // database is known from the details it publishes there.
     const known = row ?? this.directory.findSeen(id);
     const { raftAddress = '', apiAddress = '' } = known ?? {};
     const version = known ? releaseOf(known) : '';

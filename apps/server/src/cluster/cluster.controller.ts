@@ -17,7 +17,7 @@ import { promoteMember } from './commands/promote-member.command';
 import { removeMember } from './commands/remove-member.command';
 import { transferLeadership } from './commands/transfer-leadership.command';
 
-const inForce = 'Answers with the cluster once the change is in force.';
+const inForce = 'Returns the cluster once the change has taken effect.';
 
 @ApiTags('Cluster')
 @ApiBearerAuth()
@@ -32,9 +32,10 @@ export class ClusterController {
   @Requires(anyUser)
   @ApiOperation({
     operationId: 'getCluster',
-    summary: 'The cluster and its members',
+    summary: 'Get the cluster and its members',
     description:
-      'As the node that is asked sees it. What only the leader knows of the members is asked of it, unless the read is local.',
+      "Returns the responding node's view of the cluster. Replication progress is fetched from the leader, " +
+      'unless the read is local.',
   })
   @Reads(ClusterDto, { problems: ['forbidden'] })
   get(@Req() request: Request) {
@@ -46,8 +47,11 @@ export class ClusterController {
   @Executes(addMember)
   @ApiOperation({
     operationId: 'addMember',
-    summary: 'Take a waiting node in',
-    description: `The node waits with CLUSTER_JOIN and an empty data directory. It learns first, and votes when it has caught up, unless it was started with CLUSTER_ROLE=learner. System administrators. ${inForce}`,
+    summary: 'Add a node',
+    description:
+      'The node must be running with CLUSTER_JOIN and an empty data directory. It joins as a learner and becomes a ' +
+      'voter once it has caught up, unless it was started with CLUSTER_ROLE=learner. Requires a system ' +
+      `administrator. ${inForce}`,
   })
   @Writes(ClusterDto, {
     problems: ['node-not-joinable', 'node-id-used', 'membership-change-pending', 'replicas-come-and-go'],
@@ -61,7 +65,7 @@ export class ClusterController {
   @ApiOperation({
     operationId: 'removeMember',
     summary: 'Remove a node',
-    description: `It stops serving, and its node id is never used again. System administrators. ${inForce}`,
+    description: `The node stops serving, and its ID can never be reused. Requires a system administrator. ${inForce}`,
   })
   @Writes(ClusterDto, {
     problems: ['member-not-found', 'last-voter', 'quorum-at-risk', 'membership-change-pending', 'replicas-come-and-go'],
@@ -75,8 +79,8 @@ export class ClusterController {
   @Executes(promoteMember)
   @ApiOperation({
     operationId: 'promoteMember',
-    summary: 'Let a learner vote',
-    description: `It does as soon as it has caught up. System administrators. ${inForce}`,
+    summary: 'Promote a learner to voter',
+    description: `The learner becomes a voter as soon as it has caught up. Requires a system administrator. ${inForce}`,
   })
   @Writes(ClusterDto, { problems: ['member-not-found', 'membership-change-pending', 'replicas-come-and-go'] })
   promote(@Param('nodeId') nodeId: string, @Ctx() context: RequestContext) {
@@ -88,8 +92,8 @@ export class ClusterController {
   @Executes(demoteMember)
   @ApiOperation({
     operationId: 'demoteMember',
-    summary: 'Take the vote of a node',
-    description: `It goes on receiving everything. System administrators. ${inForce}`,
+    summary: 'Demote a voter to learner',
+    description: `The node keeps replicating the log but no longer votes. Requires a system administrator. ${inForce}`,
   })
   @Writes(ClusterDto, {
     problems: ['member-not-found', 'last-voter', 'quorum-at-risk', 'membership-change-pending', 'replicas-come-and-go'],
@@ -104,8 +108,8 @@ export class ClusterController {
   @TakesOptionalBody(TransferLeadershipDto)
   @ApiOperation({
     operationId: 'transferLeadership',
-    summary: 'Hand leadership over',
-    description: `To the named voter, or to the one that is furthest along. System administrators. ${inForce}`,
+    summary: 'Transfer leadership',
+    description: `Transfers leadership to the specified voter, or to the most up-to-date one. Requires a system administrator. ${inForce}`,
   })
   @Writes(ClusterDto, { problems: ['member-not-found', 'last-voter'] })
   transfer(@OptionalBody(TransferLeadershipDto) dto: object, @Ctx() context: RequestContext) {

@@ -4,7 +4,7 @@ import { isAddress } from '../common/settings/cluster-settings';
 import { keyStates } from '../encryption/key-comparison';
 import type { KeyStatus } from '../encryption/key-comparison';
 
-/** `host:port`, an IPv6 address in brackets. */
+/** Validates `host:port`. An IPv6 address must be in brackets. */
 export const IsAddress = () =>
   ValidateBy({
     name: 'isAddress',
@@ -21,17 +21,22 @@ const IsNodeId = () =>
   });
 
 export class AddMemberDto {
-  @ApiProperty({ ...nodeIdSchema, description: 'NODE_ID of the waiting node.' })
+  @ApiProperty({ ...nodeIdSchema, description: 'The NODE_ID of the node that is waiting to join.' })
   @IsString()
   @IsNodeId()
   readonly id: string;
 
-  @ApiProperty({ example: '10.0.0.4:7400', maxLength: 300, description: 'Where it waits for its peers: `host:port`.' })
+  @ApiProperty({ example: '10.0.0.4:7400', maxLength: 300, description: "The node's Raft address, as `host:port`." })
   @IsString()
   @IsAddress()
   readonly raftAddress: string;
 
-  @ApiProperty({ example: 'http://10.0.0.4:8080', format: 'uri', maxLength: 500, description: 'URL of its HTTP API.' })
+  @ApiProperty({
+    example: 'http://10.0.0.4:8080',
+    format: 'uri',
+    maxLength: 500,
+    description: "The URL of the node's HTTP API.",
+  })
   @IsString()
   @Matches(/^https?:\/\/[^\s?#]{1,490}$/, { message: 'must be a URL such as http://10.0.0.4:8080' })
   readonly apiAddress: string;
@@ -42,7 +47,7 @@ export class TransferLeadershipDto {
     type: String,
     nullable: true,
     ...nodeIdSchema,
-    description: 'Left out: the voter that is furthest along.',
+    description: 'The node ID of the new leader. Defaults to the most up-to-date voter.',
   })
   @IsOptional()
   @IsString()
@@ -54,14 +59,19 @@ export class MemberEncryptionDto {
   @ApiProperty({
     enum: keyStates,
     description:
-      '`mismatch`: its `SECRETS_KEYS` disagree with other nodes. `cannot-decrypt`: it lacks the key for stored values. `unknown`: it is unreachable, or runs a release before 0.4.0.',
+      "`mismatch`: the node's `SECRETS_KEYS` differ from those of other nodes. `cannot-decrypt`: it lacks the " +
+      'key for stored values. `unknown`: it is unreachable, or runs a release before 0.4.0.',
   })
   readonly status: KeyStatus['status'];
 
   @ApiProperty({ example: 'Keys in use: "2026".' })
   readonly detail: string;
 
-  @ApiProperty({ type: [String], example: ['2026'], description: 'The names of its keys, the preferred one first.' })
+  @ApiProperty({
+    type: [String],
+    example: ['2026'],
+    description: "The names of the node's encryption keys, with the preferred key first.",
+  })
   readonly keys: readonly string[];
 }
 
@@ -71,14 +81,14 @@ export class MemberDto {
 
   @ApiProperty({
     example: '10.0.0.1:7400',
-    description: 'host:port for its peers; empty for replicas that share a database.',
+    description: "The node's Raft address, as `host:port`. Empty for replicas that share a database.",
   })
   readonly raftAddress: string;
 
-  @ApiProperty({ example: 'http://10.0.0.1:8080', description: 'URL of its HTTP API.' })
+  @ApiProperty({ example: 'http://10.0.0.1:8080', description: "The URL of the node's HTTP API." })
   readonly apiAddress: string;
 
-  @ApiProperty({ enum: ['voter', 'learner'], description: 'A learner receives everything and has no vote.' })
+  @ApiProperty({ enum: ['voter', 'learner'], description: 'A learner replicates the log but does not vote.' })
   readonly role: 'voter' | 'learner';
 
   @ApiProperty()
@@ -87,21 +97,25 @@ export class MemberDto {
   @ApiProperty({
     type: 'integer',
     nullable: true,
-    description: 'It holds the log durably up to here; null when no leader could be asked.',
+    description: 'The highest log index that the node has stored durably. Null if the leader was not reached.',
   })
   readonly matchIndex: number | null;
 
   @ApiProperty({
     type: 'integer',
     nullable: true,
-    description: 'Milliseconds since the leader last heard of it; null when it never has, or could not be asked.',
+    description:
+      'Milliseconds since the leader last heard from the node. Null if it never has, or if the leader was not reached.',
   })
   readonly lastContactMs: number | null;
 
-  @ApiProperty({ example: '0.4.0', description: 'The release that it runs.' })
+  @ApiProperty({ example: '0.4.0', description: 'The release that the node runs.' })
   readonly version: string;
 
-  @ApiProperty({ type: MemberEncryptionDto, description: 'The state of its encryption keys, checked every 2 s.' })
+  @ApiProperty({
+    type: MemberEncryptionDto,
+    description: "The status of the node's encryption keys, checked every 2 s.",
+  })
   readonly encryption: MemberEncryptionDto;
 }
 
@@ -109,10 +123,13 @@ export class ClusterDto {
   @ApiProperty({ example: '1b4e28ba-2fa1-4d3b-a3f5-ef19b5a7633b' })
   readonly clusterId: string;
 
-  @ApiProperty({ example: 'node-1', description: 'The node that answers.' })
+  @ApiProperty({ example: 'node-1', description: 'The ID of the responding node.' })
   readonly nodeId: string;
 
-  @ApiProperty({ enum: ['leader', 'follower', 'candidate', 'learner'], description: 'What that node is.' })
+  @ApiProperty({
+    enum: ['leader', 'follower', 'candidate', 'learner'],
+    description: 'The role of the responding node.',
+  })
   readonly role: 'leader' | 'follower' | 'candidate' | 'learner';
 
   @ApiProperty({ type: 'integer' })
@@ -121,21 +138,25 @@ export class ClusterDto {
   @ApiProperty({ type: String, nullable: true, example: 'node-1' })
   readonly leaderId: string | null;
 
-  @ApiProperty({ type: 'integer', description: 'Newest log index that this node knows to be committed.' })
+  @ApiProperty({ type: 'integer', description: 'The highest log index that this node knows to be committed.' })
   readonly commitIndex: number;
 
-  @ApiProperty({ type: 'integer', description: 'Newest log index that its state reflects.' })
+  @ApiProperty({ type: 'integer', description: 'The highest log index that this node has applied.' })
   readonly appliedIndex: number;
 
-  @ApiProperty({ type: 'integer', description: 'Newest log index that its PostgreSQL shows.' })
+  @ApiProperty({ type: 'integer', description: 'The highest log index that this node has written to PostgreSQL.' })
   readonly flushedIndex: number;
 
-  @ApiProperty({ description: 'Equal on all nodes that stand at the same index.' })
+  @ApiProperty({ description: 'Equal on all nodes that have applied the same index.' })
   readonly stateHash: string;
 
-  @ApiProperty({ type: 'integer', example: 1, description: 'What all members understand; raised after an upgrade.' })
+  @ApiProperty({
+    type: 'integer',
+    example: 1,
+    description: 'The feature level that all members support. It is raised after an upgrade.',
+  })
   readonly clusterVersion: number;
 
-  @ApiProperty({ type: [MemberDto], description: 'The configuration in force.' })
+  @ApiProperty({ type: [MemberDto], description: 'The members of the current Raft configuration.' })
   readonly members: MemberDto[];
 }

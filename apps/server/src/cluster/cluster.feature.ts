@@ -11,6 +11,6 @@ import { transferLeadership } from './commands/transfer-leadership.command';
 export const clusterFeature: Feature = {
   tables: [clusterMembers],
   commands: [announceMember, addMember, promoteMember, demoteMember, removeMember, transferLeadership, raiseVersion],
-  tags: { Cluster: 'The nodes behind this API, and who of them leads.' },
+  tags: { Cluster: 'Cluster membership, leadership and backups.' },
   module: async () => (await import('./cluster.module.js')).ClusterModule,
 };

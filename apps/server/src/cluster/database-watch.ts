@@ -14,14 +14,17 @@ const databaseMethod = 'cluster/database';
 const intervalMs = 500;
 /** Longer than a normal restart of PostgreSQL. */
 const patienceMs = 2_000;
-/** Leadership is not handed to a voter whose database has accepted nothing for this long. */
+/** Leadership is not transferred to a voter whose database has been stalled for this long. */
 const ableMs = 1_000;
 const askMs = 1_000;
 const handOverMs = 5_000;
-/** The pause between two hand-overs, so that leadership does not follow every short outage of a database. */
+/** The minimum time between transfers, so that leadership does not move on every brief database outage. */
 const restMs = 10_000;
 
-/** `own`: that of this node. `shared`: that of all replicas. `standby`: the same, and its commits wait for a standby. */
+/**
+ * Which database is stalled. `own`: this node's. `shared`: the one that all replicas share. `standby`: the shared one,
+ * because its commits are waiting for a standby.
+ */
 type Stall = 'own' | 'shared' | 'standby';
 
 interface DatabaseAnswer {
@@ -29,25 +32,28 @@ interface DatabaseAnswer {
 }
 
 const stallMessages: Readonly<Record<Stall, (since: string) => string>> = {
-  own: (since) => `the database has taken nothing for ${since}: what it misses waits in memory, and the log has it`,
-  shared: (since) => `the database has confirmed nothing for ${since}: until it does, nothing can be changed`,
+  own: (since) =>
+    `database has not accepted writes for ${since}: pending changes are buffered in memory and are safe in the log`,
+  shared: (since) => `database has not confirmed anything for ${since}: writes are unavailable until it does`,
   standby: (since) =>
-    `the database answers, but has confirmed nothing for ${since}: its commits wait for a synchronous standby, and until ` +
-    'that one has them, nothing can be changed',
+    `database is reachable but has not confirmed anything for ${since}: its commits are waiting for a ` +
+    'synchronous standby, and writes are unavailable until the standby catches up',
 };
 
 /**
- * While the leader's database is away, applied changes wait in memory. When that is full, the leader applies nothing
- * more, and no write of the cluster is answered. So before that it hands over to a voter whose database works. If there
- * is none, another leader would be no better. This is not a task of the leader, because those wait for the state to
- * follow the log. Every node reports the state of its own database.
+ * Logs database stalls, and transfers leadership away from a node whose database is stalled.
+ * While the leader's database is unavailable, applied changes are buffered in memory. Once the buffer is full, the
+ * leader stops applying entries and no write in the cluster completes. To avoid that, the leader transfers leadership
+ * to a voter with a healthy database, if there is one.
+ * This is not a leader task, because those wait for the state to catch up with the log. Every node reports the status
+ * of its own database.
  */
 @Injectable()
 export class DatabaseWatch implements OnModuleInit, OnApplicationBootstrap, OnModuleDestroy {
   #timer: NodeJS.Timeout | undefined;
   #isStopped = false;
   #restsUntil = 0;
-  /** What was logged last. */
+  /** The stall that was logged last. */
   #logged: Stall | undefined;
 
   constructor(
@@ -85,19 +91,19 @@ export class DatabaseWatch implements OnModuleInit, OnApplicationBootstrap, OnMo
     }
   }
 
-  /** Logs when the database stops accepting writes, when more is known of the reason, and when it is back. */
+  /** Logs when the database stalls, when the cause becomes known, and when it recovers. */
   async #logStallChange(): Promise<void> {
     const now = await this.#findStall();
     if (now === this.#logged) return;
     this.#logged = now;
-    if (now === undefined) return this.logger.info('the database takes what it is given again');
+    if (now === undefined) return this.logger.info('database is accepting writes again');
     const ms = now === 'own' ? this.node.persister.stalledMs : this.#unconfirmedMs;
     this.logger.warn(stallMessages[now](`${Math.round(ms)} ms`));
   }
 
   async #findStall(): Promise<Stall | undefined> {
     if (this.#unconfirmedMs > patienceMs) {
-      // Told before it is asked for the reason, because it may not answer for long.
+      // Log the stall before querying its cause, because the query may hang for a long time.
       const isAsked = this.#logged === 'shared' || this.#logged === 'standby';
       const waits = isAsked && (await commitsWaitForStandby(this.database.dataSource).catch(() => false));
       if (this.#unconfirmedMs > patienceMs) return waits ? 'standby' : 'shared';
@@ -105,7 +111,7 @@ export class DatabaseWatch implements OnModuleInit, OnApplicationBootstrap, OnMo
     return this.node.isStarted && this.node.persister.stalledMs > patienceMs ? 'own' : undefined;
   }
 
-  /** For how long a database that all replicas share has confirmed nothing. */
+  /** How long the shared database has gone without confirming anything. */
   get #unconfirmedMs(): number {
     if (!this.node.sharesDatabase || !this.node.isStarted) return 0;
     const { wasConfirmed, ageMs } = this.node.barrier;
@@ -123,9 +129,10 @@ export class DatabaseWatch implements OnModuleInit, OnApplicationBootstrap, OnMo
     const { members, nodeId } = log.status();
     const others = members.filter((member) => member.nodeId !== nodeId);
     const target = chooseTransferTarget(others, await this.#ask(others.map((other) => other.nodeId)), ableMs);
-    const found = `the database of this node, the leader, has taken nothing for ${Math.round(persister.stalledMs)} ms`;
-    if (target === undefined) return this.logger.warn(`${found}, and no other voter is known to be better off`);
-    this.logger.warn(`${found}: leadership goes to ${target}`);
+    const found = `the leader's database has not accepted writes for ${Math.round(persister.stalledMs)} ms`;
+    if (target === undefined)
+      return this.logger.warn(`${found}, and no other voter is known to have a healthy database`);
+    this.logger.warn(`${found}: transferring leadership to ${target}`);
     await handOverLeadership(log, { to: target, timeoutMs: handOverMs }, this.logger);
   }
 

@@ -3,9 +3,10 @@ import type { CheckpointHashes } from '../consensus/hash-checkpoints';
 export type Verdict = 'agreed' | 'unknown' | 'minority' | 'no-majority';
 
 /**
- * Compares this node's hash at one index with those of the voters, to which the node need not belong. `minority`: most
- * voters have another state. `no-majority`: no state can have a majority any more, so nobody knows which one is right.
- * `unknown`: too few voters have answered.
+ * Compares this node's hash at one index with the voters' hashes. The node need not be a voter itself.
+ * - `minority`: a majority of voters has a different state.
+ * - `no-majority`: no state can reach a majority, so the correct one is unknown.
+ * - `unknown`: too few voters have responded.
  */
 export function verdictAt(own: string, told: readonly string[], voters: number): Verdict {
   const counts = new Map<string, number>();
@@ -16,7 +17,9 @@ export function verdictAt(own: string, told: readonly string[], voters: number):
   return Math.max(0, ...counts.values()) + silent >= majority ? 'unknown' : 'no-majority';
 }
 
-/** The verdict at the newest index for which enough voters have a hash. Voters that did not answer are null. */
+/**
+ * Returns the verdict at the highest index for which enough voters have a hash. A voter that did not respond is null.
+ */
 export function verdictOf(own: CheckpointHashes, voters: readonly (CheckpointHashes | null)[]): Verdict {
   for (const index of [...own.keys()].sort((a, b) => b - a)) {
     const told = voters.flatMap((hashes) => hashes?.get(index) ?? []);
@@ -26,7 +29,7 @@ export function verdictOf(own: CheckpointHashes, voters: readonly (CheckpointHas
   return 'unknown';
 }
 
-/** The nodes whose state differs from this node's at the newest index for which both have a hash. */
+/** Returns the nodes whose hash differs from this node's at the highest index that both have recorded. */
 export function apartFrom(own: CheckpointHashes, others: ReadonlyMap<string, CheckpointHashes>): readonly string[] {
   const indexes = [...own.keys()].sort((a, b) => b - a);
   return [...others].flatMap(([nodeId, hashes]) => {

@@ -1,7 +1,7 @@
 import { HashCheckpoints } from '../consensus/hash-checkpoints';
 import { apartFrom, verdictAt, verdictOf } from './divergence.rules';
 
-describe('the verdict over state hashes', () => {
+describe('state hash verdicts', () => {
   it.each([
     ['agreed', 'a', ['a', 'a'], 3],
     ['agreed', 'a', ['a', 'a', 'b'], 3],
@@ -14,7 +14,7 @@ describe('the verdict over state hashes', () => {
     ['no-majority', 'a', ['a', 'b', 'c'], 3],
     ['no-majority', 'a', ['a', 'b'], 2],
     ['no-majority', 'a', ['a', 'a', 'b', 'b', 'c'], 5],
-  ] as const)('is %s for %s when the voters told %j, of %i', (verdict, own, told, voters) => {
+  ] as const)('returns %s for hash %s when voters report %j (%i voters in total)', (verdict, own, told, voters) => {
     expect(verdictAt(own, told, voters)).toBe(verdict);
   });
 
@@ -24,11 +24,14 @@ describe('the verdict over state hashes', () => {
     ['minority', 'b', ['a'], 1],
     ['unknown', 'b', [], 1],
     ['no-majority', 'a', ['a', 'b', 'c'], 3],
-  ] as const)('is %s for a learner with %s when the voters told %j, of %i', (verdict, own, told, voters) => {
-    expect(verdictAt(own, told, voters)).toBe(verdict);
-  });
+  ] as const)(
+    'returns %s for a learner with hash %s when voters report %j (%i voters in total)',
+    (verdict, own, told, voters) => {
+      expect(verdictAt(own, told, voters)).toBe(verdict);
+    },
+  );
 
-  it('is given at the newest index that enough members have noted', () => {
+  it('uses the highest index that enough members have recorded', () => {
     const own = new Map([
       [64, 'a'],
       [128, 'x'],
@@ -47,26 +50,26 @@ describe('the verdict over state hashes', () => {
   });
 });
 
-describe('who holds another state', () => {
+describe('findDivergedNodes', () => {
   const own = new Map([
     [64, 'a'],
     [128, 'b'],
   ]);
 
-  it('goes by the newest index that both have noted', () => {
+  it('compares at the highest index that both nodes have recorded', () => {
     const others = new Map([
       ['same', own],
       ['differs', new Map([...own, [128, 'x']])],
       ['differed once', new Map([...own, [64, 'x']])],
       ['is behind', new Map([[64, 'x']])],
-      ['has noted nothing that this one has', new Map([[192, 'x']])],
+      ['has no index in common', new Map([[192, 'x']])],
     ]);
     expect(apartFrom(own, others)).toEqual(['differs', 'is behind']);
   });
 });
 
-describe('noting state hashes', () => {
-  it('makes a hash at every 64th index only, and keeps the newest', () => {
+describe('HashCheckpoints', () => {
+  it('computes a hash only at every 64th index and keeps the most recent ones', () => {
     const notes = new HashCheckpoints();
     let made = 0;
     for (let index = 1; index <= 64 * 100; index++) notes.record(index, () => `hash ${++made}`);

@@ -7,7 +7,7 @@ import { ForeignCalls } from './foreign-calls';
 
 const caller = { nodeId: 'node-2', clusterId: 'the-real-one' } as PeerIdentity;
 
-/** A node that has started and serves, and a way to call it. */
+/** A running node, plus a function that simulates a connection from another cluster. */
 function aNode({ members = 1, projects = 0 } = {}) {
   const readiness = new Readiness();
   readiness.open();
@@ -24,16 +24,18 @@ function aNode({ members = 1, projects = 0 } = {}) {
   return { readiness, errors, call: () => call(caller) };
 }
 
-describe('a node that members of another cluster call', () => {
+describe('ForeignClusterGuard', () => {
   beforeEach(() => jest.useFakeTimers());
   afterEach(() => jest.useRealTimers());
 
-  it('does not serve while its own cluster is empty, says why once, and serves again when they are silent', () => {
+  it('stops serving if its own cluster is empty, logs the reason once, and resumes when the connections stop', () => {
     const { readiness, errors, call } = aNode();
     for (let calls = 0; calls < 20; calls += 1) {
       call();
       jest.advanceTimersByTime(2_000);
-      expect(readiness.reason).toMatch(/^node-2 of cluster the-real-one calls this node, whose data is empty\. Mount/);
+      expect(readiness.reason).toMatch(
+        /^node-2 of cluster the-real-one is trying to reach this node, which has no data\. Mount/,
+      );
     }
     expect(errors).toHaveLength(1);
     jest.advanceTimersByTime(10_000);
@@ -41,9 +43,9 @@ describe('a node that members of another cluster call', () => {
   });
 
   it.each([
-    ['others have joined it', { members: 3 }],
+    ['other nodes have joined it', { members: 3 }],
     ['it has projects', { projects: 1 }],
-  ])('goes on serving when %s', (_, state) => {
+  ])('keeps serving when %s', (_, state) => {
     const { readiness, errors, call } = aNode(state);
     call();
     expect([readiness.reason, errors]).toEqual([null, []]);

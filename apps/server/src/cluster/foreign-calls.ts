@@ -8,13 +8,13 @@ import { lostDisk } from '../consensus/peers/log-bootstrap';
 import { PeerNetwork } from '../consensus/peers/peer-network';
 import { projects } from '../projects/projects.table';
 
-/** Members try to reach a lost one every two seconds. */
+/** Well above the two-second interval at which members redial a lost peer. */
 const quietMs = 10_000;
 
 /**
- * A member that started with an empty disk while the others were down has a cluster of its own. When they call it, it
- * stops serving until they are silent: it would refuse the keys of all their clients. A node that others have joined, or
- * that has projects, is in use, whoever calls it.
+ * Stops serving while members of another cluster keep connecting to this node.
+ * A member that starts with an empty disk while its peers are down forms a cluster of its own, and would reject the API
+ * keys of all the real cluster's clients. A node that has peers or projects is in use, so it keeps serving regardless.
  */
 @Injectable()
 export class ForeignCalls implements OnModuleInit, OnModuleDestroy {

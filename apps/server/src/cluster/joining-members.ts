@@ -14,7 +14,7 @@ import { PeerDirectory } from './peer-directory';
 
 const reachMs = 5_000;
 
-/** Any member accepts a node that asks to join: it knows the cluster secret, which is the credential. */
+/** Handles join requests. Any member can accept one, because knowing the cluster secret authorizes the node. */
 @Injectable()
 export class JoiningMembers implements OnModuleInit {
   constructor(
@@ -31,9 +31,9 @@ export class JoiningMembers implements OnModuleInit {
   async #join(request: JoinRequest, from: PeerIdentity): Promise<JoinAnswer> {
     const { nodeId, incarnation, raftAddress, apiAddress, role } = request;
     const isWhole = nodeId === from.nodeId && incarnation && isAddress(raftAddress) && typeof apiAddress === 'string';
-    // A build that knows no roles names none.
+    // Older builds do not send a role.
     if (!isWhole || ![undefined, 'voter', 'learner'].includes(role))
-      throw new PeerError('malformed', 'the request does not say who joins');
+      throw new PeerError('malformed', 'the join request does not identify the joining node');
     if (this.readiness.reason !== null) throw new PeerError('not-ready', this.readiness.reason);
     const { version, clusterVersion } = from;
     const known = this.consensus.state.of(clusterMembers).get(nodeId);
@@ -46,17 +46,18 @@ export class JoiningMembers implements OnModuleInit {
   }
 
   /**
-   * If the leader cannot reach the node at its address, the node would wait for ever, and its node id would be used up.
+   * If the leader could not reach the node at its address, the node would wait forever and its node ID would be used
+   * up.
    */
   async #requireReachable({ nodeId, incarnation, raftAddress }: JoinRequest): Promise<void> {
     const reason = await this.network.askAt<JoinRequest>(raftAddress, waitingMethod, {}, reachMs).then(
-      ({ from, answer }) => (answer.incarnation === incarnation ? undefined : `${from.nodeId} is there`),
+      ({ from, answer }) => (answer.incarnation === incarnation ? undefined : `${from.nodeId} responded instead`),
       (error: Error) => error.message,
     );
     if (reason !== undefined)
       throw new PeerError(
         'unreachable',
-        `the members do not reach ${nodeId} at ${raftAddress}, where RAFT_ADVERTISE or RAFT_LISTEN says it is (${reason})`,
+        `the cluster cannot reach ${nodeId} at ${raftAddress}, the address from RAFT_ADVERTISE or RAFT_LISTEN (${reason})`,
       );
   }
 

@@ -9,14 +9,14 @@ import type { MemberProgress } from './membership.rules';
 
 const progressMethod = 'cluster/progress';
 
-/** What only the leader knows about a member. */
+/** A member's replication progress, which only the leader tracks. */
 export interface Progress {
   readonly member: string;
   readonly matchIndex: number | null;
   readonly lastContactMs: number | null;
 }
 
-/** Gets the progress of each member from the leader, which may be this node. */
+/** Fetches each member's replication progress from the leader, which may be this node. */
 @Injectable()
 export class LeaderKnowledge implements OnModuleInit {
   constructor(
@@ -29,16 +29,16 @@ export class LeaderKnowledge implements OnModuleInit {
     this.network.on(progressMethod, () => this.#asLeader());
   }
 
-  /** Null when no leader answers in time. */
+  /** Returns null if no leader responds in time. */
   async ask(timeoutMs: number): Promise<readonly Progress[] | null> {
     const { role, leaderId } = this.node.log.status();
-    // Replicas that share a database see each other's signs of life there.
+    // Replicas that share a database read each other's heartbeats from it.
     if (role === 'leader' || this.node.sharesDatabase) return this.#progress();
     if (leaderId === null || timeoutMs <= 0) return null;
     return this.network.ask<readonly Progress[]>(leaderId, progressMethod, {}, timeoutMs).catch(() => null);
   }
 
-  /** The form that the membership rules need. */
+  /** Converts progress to the form that the membership rules use. */
   assess(progress: readonly Progress[]): readonly MemberProgress[] {
     return progress.map(({ member, matchIndex, lastContactMs }) => ({
       member,
@@ -48,7 +48,7 @@ export class LeaderKnowledge implements OnModuleInit {
   }
 
   #asLeader(): readonly Progress[] {
-    if (this.node.log.status().role !== 'leader') throw new PeerError('not-leader', 'this node does not lead');
+    if (this.node.log.status().role !== 'leader') throw new PeerError('not-leader', 'this node is not the leader');
     return this.#progress();
   }
 

@@ -8,7 +8,7 @@ import type { ClusterMemberEntity, Standing } from './cluster-member.entity';
 import { clusterMembers } from './cluster-members.table';
 import { memberChanged } from './member.events';
 
-/** What a node reports about itself. */
+/** The details that a node reports about itself. */
 export interface MemberIdentity {
   readonly nodeId: string;
   readonly incarnation: string;
@@ -18,7 +18,7 @@ export interface MemberIdentity {
   readonly clusterVersion: number;
 }
 
-/** The part of a handshake that is recorded. */
+/** Picks the handshake fields that are recorded. */
 export const pickIdentity = (identity: MemberIdentity): MemberIdentity => ({
   nodeId: identity.nodeId,
   incarnation: identity.incarnation,
@@ -28,7 +28,7 @@ export const pickIdentity = (identity: MemberIdentity): MemberIdentity => ({
   clusterVersion: identity.clusterVersion,
 });
 
-/** A joining node and the role that it wants; a voter by default. */
+/** A joining node and the role that it requests. Defaults to voter. */
 export interface Newcomer extends MemberIdentity {
   readonly role?: ClusterRole;
 }
@@ -38,15 +38,15 @@ export interface MemberView {
   readonly standing: Standing;
 }
 
-/** A member that was not removed. */
+/** Returns the member, or rejects if it is unknown or was removed. */
 export function requireMember(state: StateView, nodeId: string): ClusterMemberEntity {
   const member = state.of(clusterMembers).get(nodeId);
   return member && member.standing !== 'removed' ? member : reject('member-not-found');
 }
 
 /**
- * Adds a node, or updates what it reports about itself. Only an administrator changes its role. A node id belongs to
- * one disk for ever.
+ * Adds a node, or updates its self-reported details. Only an administrator can change its role. A node ID is
+ * permanently tied to one disk.
  */
 export function enlist(
   state: WritableState,
@@ -66,7 +66,7 @@ export function enlist(
   return put(state, { ...stamp, ...identity });
 }
 
-/** Changes the wanted role of a member. At least one voter remains. */
+/** Changes a member's desired role. At least one voter must remain. */
 export function setStanding(
   state: WritableState,
   nodeId: string,
@@ -79,7 +79,9 @@ export function setStanding(
   return put(state, { ...member, standing, ...stampChange(context) });
 }
 
-/** The cluster version that all members understand, including those that wait to join or do not answer. */
+/**
+ * Returns the highest cluster version that all members support, including those that are still joining or unreachable.
+ */
 export function commonClusterVersion(state: StateView): number {
   const members = [...state.of(clusterMembers).all()].filter(({ standing }) => standing !== 'removed');
   return members.length === 0 ? 1 : Math.min(...members.map(({ clusterVersion }) => clusterVersion));

@@ -25,8 +25,8 @@ function aCluster(...nodeIds: readonly string[]) {
   return machine;
 }
 
-describe('the members of a cluster', () => {
-  it('are voters as soon as they have announced themselves, and move', () => {
+describe('cluster member commands', () => {
+  it('records an announced node as a voter and updates its address', () => {
     const machine = aCluster('node-1');
     machine.run(announceMember, node('node-1', 'first', 'elsewhere:7400'));
     expect(machine.state.of(clusterMembers).get('node-1')).toMatchObject({
@@ -35,7 +35,7 @@ describe('the members of a cluster', () => {
     });
   });
 
-  it('are learners from the first when they want no vote, and what they want later changes nothing', () => {
+  it('records a node as a learner if it first asks to be one, and ignores later role requests', () => {
     const machine = aCluster('node-1', 'node-2');
     machine.run(announceMember, { ...node('node-3'), role: 'learner' });
     machine.run(addMember, { ...node('node-4'), role: 'learner' }, admin);
@@ -48,14 +48,14 @@ describe('the members of a cluster', () => {
     expect(machine.state.of(clusterMembers).get('node-4')).not.toHaveProperty('role');
   });
 
-  it('keep their standing when they announce themselves again', () => {
+  it('keeps the role of a member that announces itself again', () => {
     const machine = aCluster('node-1', 'node-2');
     machine.run(demoteMember, { nodeId: 'node-2' }, admin);
     machine.run(announceMember, node('node-2'));
     expect(machine.state.of(clusterMembers).get('node-2')?.standing).toBe('learner');
   });
 
-  it('never share a node id with another life of its disk, nor with a member that was removed', () => {
+  it('rejects a node ID that belongs to another incarnation or to a removed member', () => {
     const machine = aCluster('node-1', 'node-2');
     expect(machine.refused(addMember, node('node-2', 'second'), admin)).toBe('node-id-used');
     machine.run(removeMember, { nodeId: 'node-2' }, admin);
@@ -63,7 +63,7 @@ describe('the members of a cluster', () => {
     expect(machine.refused(announceMember, node('node-2'))).toBe('node-id-used');
   });
 
-  it('always have a voter among them', () => {
+  it('always keeps at least one voter', () => {
     const machine = aCluster('node-1', 'node-2');
     machine.run(demoteMember, { nodeId: 'node-2' }, admin);
     expect(machine.refused(demoteMember, { nodeId: 'node-1' }, admin)).toBe('last-voter');
@@ -72,7 +72,7 @@ describe('the members of a cluster', () => {
     machine.run(removeMember, { nodeId: 'node-1' }, admin);
   });
 
-  it('are changed by a system administrator alone, and each change is on record', () => {
+  it('requires a system administrator and audits each change', () => {
     const machine = aCluster('node-1', 'node-2');
     expect(machine.refused(removeMember, { nodeId: 'node-2' }, { actor: 'nobody' })).toBe('unauthenticated');
     const { changes, events } = machine.append(demoteMember, { nodeId: 'node-2' }, admin);
@@ -84,7 +84,7 @@ describe('the members of a cluster', () => {
     expect(events).toMatchObject([{ type: 'member.changed' }]);
   });
 
-  it('can be given leadership when they vote', () => {
+  it('transfers leadership only to a voter', () => {
     const machine = aCluster('node-1', 'node-2', 'node-3');
     machine.run(demoteMember, { nodeId: 'node-3' }, admin);
     machine.run(transferLeadership, { to: 'node-2' }, admin);
@@ -93,7 +93,7 @@ describe('the members of a cluster', () => {
     expect(machine.refused(transferLeadership, { to: 'node-4' }, admin)).toBe('member-not-found');
   });
 
-  it('take no part in the state hash', () => {
+  it('excludes members from the state hash', () => {
     const [one, other] = [aCluster(), aCluster()];
     const before = one.machine.position.rowHash;
     one.run(announceMember, node('node-1'));

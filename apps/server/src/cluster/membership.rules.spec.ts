@@ -20,34 +20,34 @@ const one = (type: string, nodeId: string) => ({ type, member: id(nodeId) });
 
 const both = [member('1', 'voter'), member('2', 'voter')];
 
-describe('the way to the wanted membership', () => {
-  it('is at its end when all are what they are meant to be', () => {
+describe('pendingChanges', () => {
+  it('returns nothing when every member has its desired role', () => {
     const members = [...both, member('3', 'learner'), member('4', 'removed')];
     expect(changesDue(members, inForce(['1', '2'], ['3']), [], 10)).toEqual([]);
   });
 
-  it('takes a new node in as a learner', () => {
+  it('adds a new node as a learner', () => {
     expect(changesDue(both, inForce(['1']), [], 10)).toEqual([one('add-learner', '2')]);
   });
 
   it.each([
     ['too far behind', at('2', 100)],
-    ['silent', at('2', 5_000, false)],
+    ['inactive', at('2', 5_000, false)],
     ['unknown', at('3', 5_000)],
-  ])('gives a learner that is %s no vote yet', (_why, progress) => {
+  ])('does not promote a learner that is %s', (_why, progress) => {
     expect(changesDue(both, inForce(['1'], ['2']), [progress], 5_000)).toEqual([]);
   });
 
-  it('gives a learner that has caught up its vote', () => {
+  it('promotes a learner that has caught up', () => {
     expect(changesDue(both, inForce(['1'], ['2']), [at('2', 4_900)], 5_000)).toEqual([one('add-voter', '2')]);
   });
 
-  it('takes a vote back', () => {
+  it('demotes a voter', () => {
     const members = [member('1', 'voter'), member('2', 'learner')];
     expect(changesDue(members, inForce(['1', '2']), [], 10)).toEqual([one('add-learner', '2')]);
   });
 
-  it('removes first, so that a dead voter counts no longer than it must', () => {
+  it('puts removals first, so that a dead voter stops counting as early as possible', () => {
     const members = [member('1', 'voter'), member('2', 'removed'), member('3', 'voter')];
     const progress = [at('3', 5_000)];
     expect(changesDue(members, inForce(['1', '2'], ['3']), progress, 5_000)).toEqual([
@@ -56,46 +56,46 @@ describe('the way to the wanted membership', () => {
     ]);
   });
 
-  it('waits while two configurations are joined', () => {
+  it('returns nothing during joint consensus', () => {
     expect(changesDue(both, inForce(['1'], [], ['1', '9']), [], 10)).toEqual([]);
   });
 
-  it('leaves alone what it knows nothing of', () => {
+  it('ignores nodes that have no member row', () => {
     expect(changesDue([member('1', 'voter')], inForce(['1', '7'], ['8']), [], 10)).toEqual([]);
   });
 });
 
-describe('a change that is due', () => {
+describe('isSafeChange', () => {
   const due = (members: ClusterMemberEntity[], voters: string[], learners: string[], living: string[]) => {
     const progress = living.map((nodeId) => at(nodeId, 10));
     const force = inForce(voters, learners);
     return changesDue(members, force, progress, 10).filter((change) => canBeMade(change, force, progress));
   };
 
-  it('waits when it takes a vote that the living cannot do without, and holds up no newcomer', () => {
+  it('delays a removal that would break quorum, without blocking a joining node', () => {
     const members = [member('1', 'removed'), member('2', 'voter'), member('3', 'voter'), member('4', 'voter')];
     expect(due(members, ['1', '2', '3'], [], ['1', '2'])).toEqual([one('add-learner', '4')]);
     expect(due(members, ['1', '2', '3'], ['4'], ['1', '2', '4'])).toEqual([one('add-voter', '4')]);
     expect(due(members, ['1', '2', '3', '4'], [], ['1', '2', '4'])).toEqual([one('remove', '1')]);
   });
 
-  it('gives another its vote before the only voter goes', () => {
+  it('promotes another node before removing the only voter', () => {
     const members = [member('1', 'removed'), member('2', 'voter')];
     expect(due(members, ['1'], ['2'], ['1', '2'])).toEqual([one('add-voter', '2')]);
     expect(due(members, ['1', '2'], [], ['1', '2'])).toEqual([one('remove', '1')]);
   });
 });
 
-describe('taking a vote away', () => {
+describe('endangersQuorum', () => {
   it.each([
-    ['of three that live', ['1', '2', '3'], '3', ['1', '2', '3'], false],
-    ['of the dead one of three', ['1', '2', '3'], '3', ['1', '2'], false],
-    ['of a living one of three, of which one is dead', ['1', '2', '3'], '2', ['1', '2'], true],
-    ['of a living one of two', ['1', '2'], '2', ['1', '2'], false],
-    ['of one of four, of which one is dead', ['1', '2', '3', '4'], '2', ['1', '2', '3'], false],
-    ['of one of five, of which two are dead', ['1', '2', '3', '4', '5'], '3', ['1', '2', '3'], true],
-    ['of a learner', ['1', '2'], '3', ['1'], false],
-  ])('%s', (_what, voters, leaving, living, endangers) => {
+    ['one of three live voters', ['1', '2', '3'], '3', ['1', '2', '3'], false],
+    ['the dead voter out of three', ['1', '2', '3'], '3', ['1', '2'], false],
+    ['a live voter out of three, one of which is dead', ['1', '2', '3'], '2', ['1', '2'], true],
+    ['one of two live voters', ['1', '2'], '2', ['1', '2'], false],
+    ['a live voter out of four, one of which is dead', ['1', '2', '3', '4'], '2', ['1', '2', '3'], false],
+    ['a live voter out of five, two of which are dead', ['1', '2', '3', '4', '5'], '3', ['1', '2', '3'], true],
+    ['a learner', ['1', '2'], '3', ['1'], false],
+  ])('evaluates removing %s', (_what, voters, leaving, living, endangers) => {
     expect(endangersQuorum(voters, leaving, living)).toBe(endangers);
   });
 });

@@ -2,20 +2,20 @@ import type { Configuration, MemberChange } from '@config-guardian/raft-node';
 import { memberId } from '@config-guardian/raft-node';
 import type { ClusterMemberEntity } from './cluster-member.entity';
 
-/** The progress of a member, as the leader knows it. */
+/** A member's replication progress, as tracked by the leader. */
 export interface MemberProgress {
   readonly member: string;
   readonly match: number;
-  /** It has answered within the last election timeout. */
+  /** True if the member has responded within the last election timeout. */
   readonly isActive: boolean;
 }
 
-/** A learner this close to the commit index gets its vote: one or two messages bring the rest. */
+/** A learner within this many entries of the commit index is promoted, because one or two messages close the gap. */
 const nearlyCaughtUp = 1_000;
 
 /**
- * The changes that are still missing between the Raft configuration and the roles of the members, in the order in which
- * they should happen. Removals come first, so that a dead voter stops counting as soon as possible.
+ * Returns the changes needed to make the Raft configuration match the members' desired roles, in the order in which to
+ * make them. Removals come first, so that a dead voter stops counting as soon as possible.
  */
 export function changesDue(
   members: readonly ClusterMemberEntity[],
@@ -50,8 +50,8 @@ export function changesDue(
 }
 
 /**
- * A vote is not taken away while the live voters need it for a majority. Only this change waits: a later one may add
- * the missing voters.
+ * A voter is not removed or demoted while the live voters need it for a quorum. Only that change is delayed, because a
+ * later one may add the missing voters.
  */
 export function canBeMade(
   { type, member }: MemberChange,
@@ -62,7 +62,10 @@ export function canBeMade(
   return type === 'add-voter' || !endangersQuorum(voters, member, living);
 }
 
-/** Whether too few of the remaining voters are alive for a majority. Then the cluster could decide nothing any more. */
+/**
+ * Returns true if the voters that remain would not have a live majority, so the cluster could no longer commit
+ * anything.
+ */
 export function endangersQuorum(voters: readonly string[], leaving: string, living: readonly string[]): boolean {
   if (!voters.includes(leaving)) return false;
   const left = voters.filter((voter) => voter !== leaving);

@@ -27,7 +27,9 @@ export interface StandingAnswer {
 const intervalMs = 1_000;
 const askMs = 2_000;
 
-/** This node as a member: says where it is and what it runs, and stops serving when it was removed. */
+/**
+ * Manages this node's own membership: announces its addresses and release, and stops serving once it has been removed.
+ */
 @Injectable()
 export class OwnMembership implements OnModuleInit, OnApplicationBootstrap, OnModuleDestroy {
   #timer: NodeJS.Timeout | undefined;
@@ -68,8 +70,8 @@ export class OwnMembership implements OnModuleInit, OnApplicationBootstrap, OnMo
   }
 
   /**
-   * Followers announce themselves here, the leader does it as one of its tasks. A node without a leader asks whether it
-   * is still a member.
+   * Followers announce themselves here; the leader does so in a leader task. A node without a leader asks its peers
+   * whether it is still a member.
    */
   async #checkMembership(): Promise<void> {
     const { leaderId, nodeId } = this.consensus.status();
@@ -91,11 +93,11 @@ export class OwnMembership implements OnModuleInit, OnApplicationBootstrap, OnMo
   }
 
   async #announceOnce(): Promise<void> {
-    // See SharedReplicas.
+    // Replicas that share a database have no member rows; see SharedReplicas.
     if (this.node.sharesDatabase) return;
     const own = pickIdentity(this.network.identity);
     if (isSame(this.#row, own)) return;
-    // The log may already say so in entries that this node has not applied yet.
+    // The announcement may already be in log entries that this node has not applied yet.
     await this.node.barrier.confirm();
     if (isSame(this.#row, own) || this.#isStopped) return;
     try {
@@ -117,7 +119,10 @@ export class OwnMembership implements OnModuleInit, OnApplicationBootstrap, OnMo
     this.directory.leave();
   }
 
-  /** While the others still count it, it takes part: they may need its vote for their next configuration. */
+  /**
+   * A removed node keeps participating while it is in the Raft configuration, because its vote may be needed to commit
+   * the next one.
+   */
   #leave(): void {
     const { nodeId, incarnation } = this.network.identity;
     const own = memberId(nodeId, incarnation);
@@ -133,11 +138,11 @@ export class OwnMembership implements OnModuleInit, OnApplicationBootstrap, OnMo
   #retire(): void {
     this.#isRetired = true;
     const { nodeId } = this.network.identity;
-    const reason = `The node ${nodeId} was removed from its cluster and serves no more.`;
+    const reason = `Node ${nodeId} was removed from its cluster and has stopped serving.`;
     if (!this.readiness.close(reason)) return;
     this.logger.error(
-      `${reason} To take part again, stop it, give it an empty DATA_DIR, an empty database and a NODE_ID that was never ` +
-        'used, and start it with CLUSTER_JOIN and CLUSTER_SECRET.',
+      `${reason} To rejoin, stop it, give it an empty DATA_DIR, an empty database and a new NODE_ID, and start ` +
+        'it with CLUSTER_JOIN and CLUSTER_SECRET.',
     );
   }
 }

@@ -4,33 +4,39 @@ import type { ClusterMemberEntity } from './cluster-member.entity';
 
 export interface KnownOfPeers {
   readonly members: readonly ClusterMemberEntity[];
-  /** The members in the configuration in force. */
-  readonly inForce: readonly string[];
-  /** The peers that had a handshake with this process, with their newest addresses. */
+  /** The members of the current Raft configuration. */
+  readonly currentMembers: readonly string[];
+  /** The peers that have completed a handshake with this process, with their latest addresses. */
   readonly seen: readonly PeerIdentity[];
-  /** CLUSTER_PEERS. */
+  /** The addresses from CLUSTER_PEERS. */
   readonly configured: ReadonlyMap<string, string>;
-  /** Whether members did not answer at their last known addresses. */
-  readonly haveMoved: boolean;
+  /** True if members did not respond at their last known addresses. */
+  readonly mayHaveMoved: boolean;
 }
 
 const idOf = ({ nodeId, incarnation }: Pick<PeerIdentity, 'nodeId' | 'incarnation'>): string =>
   memberId(nodeId, incarnation);
 
-/** Removed members that are no longer part of the configuration. This node neither calls them nor listens to them. */
-export function removedPeers({ members, inForce }: Pick<KnownOfPeers, 'members' | 'inForce'>): readonly string[] {
+/**
+ * Returns removed members that have also left the Raft configuration. This node neither dials them nor accepts their
+ * connections.
+ */
+export function removedPeers({
+  members,
+  currentMembers,
+}: Pick<KnownOfPeers, 'members' | 'currentMembers'>): readonly string[] {
   return members.flatMap((member) =>
-    member.standing === 'removed' && !inForce.includes(idOf(member)) ? [idOf(member)] : [],
+    member.standing === 'removed' && !currentMembers.includes(idOf(member)) ? [idOf(member)] : [],
   );
 }
 
 /**
- * The addresses of the other members. What a node said itself in a handshake is newest; then come the replicated
- * members. The addresses that this node was started with are used for members of which nothing else is known, and if no
- * member can be reached: all may have moved, with nobody left to tell.
+ * Returns the addresses of the other members. A node's own handshake takes precedence, then its replicated member row.
+ * Configured addresses are used when nothing else is known, or when no member can be reached: all of them may have
+ * moved, leaving no node to report the new addresses.
  */
 export function peerAddresses(known: KnownOfPeers): ReadonlyMap<string, string> {
-  const { members, seen, configured, haveMoved } = known;
+  const { members, seen, configured, mayHaveMoved } = known;
   const gone = removedPeers(known);
   const rows = new Map(members.map((member) => [member.nodeId, member]));
   const addresses = new Map([...configured].filter(([nodeId]) => !rows.has(nodeId)));
@@ -38,8 +44,8 @@ export function peerAddresses(known: KnownOfPeers): ReadonlyMap<string, string> 
     const { nodeId, raftAddress } = member;
     if (gone.includes(idOf(member))) continue;
     const started = configured.get(nodeId);
-    // A member recorded by others may have no address there.
-    const address = (haveMoved && started) || raftAddress || started;
+    // A member that another node recorded on its behalf may have no address.
+    const address = (mayHaveMoved && started) || raftAddress || started;
     if (address) addresses.set(nodeId, address);
   }
   for (const peer of seen) {

@@ -15,12 +15,12 @@ import { pickIdentity } from './member.rules';
 import type { MemberIdentity } from './member.rules';
 import { removedPeers, peerAddresses } from './peer-addresses.rules';
 
-/** For changes without an event: an installed snapshot, or a new configuration. */
+/** Polling catches changes that emit no event, such as an installed snapshot or a new configuration. */
 const intervalMs = 500;
-/** Time for several attempts to connect. */
+/** Long enough for several connection attempts. */
 const searchMs = 4_000;
 
-/** Tells the network where the other members are, from all that this node knows of them. */
+/** Keeps the transport's peer addresses up to date, using every source that this node has. */
 @Injectable()
 export class PeerDirectory implements OnModuleInit, OnApplicationBootstrap, OnModuleDestroy {
   readonly #seen = new Map<string, PeerIdentity>();
@@ -54,7 +54,7 @@ export class PeerDirectory implements OnModuleInit, OnApplicationBootstrap, OnMo
     return [...this.#addresses().values()];
   }
 
-  /** What the node last told in a handshake, or in the database that it shares with this one. */
+  /** Returns the identity that the node last reported, in a handshake or through the shared database. */
   findSeen(nodeId: string): PeerIdentity | undefined {
     const { identity } = this.network;
     if (this.node.sharesDatabase && nodeId === identity.nodeId) return { ...identity, raftAddress: '' };
@@ -62,8 +62,8 @@ export class PeerDirectory implements OnModuleInit, OnApplicationBootstrap, OnMo
   }
 
   /**
-   * One of the first members may have died before it announced itself. The leader does it in its place: otherwise
-   * nobody could remove it, and another disk could take its node id.
+   * Announces a founding member on its behalf, in case it crashed before announcing itself. Otherwise it could not be
+   * removed, and a node with another disk could take its ID.
    */
   async putOnRecord(nodeId: string): Promise<void> {
     const inForce = this.consensus.status().members.find((member) => member.nodeId === nodeId);
@@ -71,7 +71,7 @@ export class PeerDirectory implements OnModuleInit, OnApplicationBootstrap, OnMo
       await this.consensus.executeAsSystem(announceMember, this.#silent(inForce));
   }
 
-  /** What is known of a member that has not announced itself. */
+  /** Builds the best available identity for a member that has not announced itself. */
   #silent({ nodeId, member }: LogMember): MemberIdentity {
     const seen = this.#seen.get(nodeId);
     if (seen && memberId(nodeId, seen.incarnation) === member) return pickIdentity(seen);
@@ -85,7 +85,7 @@ export class PeerDirectory implements OnModuleInit, OnApplicationBootstrap, OnMo
     };
   }
 
-  /** This node is no member any more: it calls nobody. */
+  /** Stops dialing peers, because this node is no longer a member. */
   leave(): void {
     this.#hasLeft = true;
     this.#setTransportPeers();
@@ -119,11 +119,11 @@ export class PeerDirectory implements OnModuleInit, OnApplicationBootstrap, OnMo
   #gatherKnown() {
     return {
       members: [...this.consensus.state.of(clusterMembers).all()],
-      inForce: this.consensus.status().members.map(({ member }) => member),
+      currentMembers: this.consensus.status().members.map(({ member }) => member),
       seen: [...this.#seen.values()],
       configured: this.environment.clusterPeers ?? new Map<string, string>(),
-      // Alternates between the two, because either may be outdated.
-      haveMoved: this.#leaderlessMs % (2 * searchMs) >= searchMs,
+      // Alternates between recorded and configured addresses, because either may be outdated.
+      mayHaveMoved: this.#leaderlessMs % (2 * searchMs) >= searchMs,
     };
   }
 }

@@ -9,7 +9,7 @@ import type { LeaderKnowledge } from './leader-knowledge';
 import { leadershipTransferRequested } from './member.events';
 import { Reconciler } from './reconciler';
 
-describe('a transfer of leadership that was asked for', () => {
+describe('Reconciler: a requested leadership transfer', () => {
   const transferLeadership = jest.fn<Promise<void>, [string | null, object]>();
   let status: Pick<LogStatus, 'role' | 'term'>;
   let events: DomainEvents;
@@ -41,26 +41,26 @@ describe('a transfer of leadership that was asked for', () => {
       },
     ]);
 
-  it('is made by the leader of the term in which it was asked for', () => {
+  it('is performed by the leader of the term in which it was requested', () => {
     status = { role: 'leader', term: 4 };
     applied(4);
     expect(transferLeadership.mock.calls.map(([to]) => to)).toEqual(['node-2']);
   });
 
-  it('is not made again by a later leader that still has to apply it, a node that started again for one', () => {
+  it('is not repeated by a later leader that applies the entry, for example after a restart', () => {
     status = { role: 'leader', term: 5 };
     applied(4);
     expect(transferLeadership).not.toHaveBeenCalled();
   });
 
-  it('is not made by a follower', () => {
+  it('is not performed by a follower', () => {
     status = { role: 'follower', term: 4 };
     applied(4);
     expect(transferLeadership).not.toHaveBeenCalled();
   });
 });
 
-describe('a leader that is to be removed', () => {
+describe('Reconciler: a leader that is being removed', () => {
   const standings = [
     { nodeId: '1', incarnation: 'a', standing: 'removed' },
     { nodeId: '2', incarnation: 'a', standing: 'voter' },
@@ -68,7 +68,7 @@ describe('a leader that is to be removed', () => {
   const configuration = { voters: ['1#a', '2#a'], learners: [], outgoing: [] };
   const progress = ['1#a', '2#a'].map((member) => ({ member, match: 9, isActive: true }));
 
-  it('hands leadership over instead of removing itself, and stays leader if nobody takes over', async () => {
+  it('transfers leadership instead of removing itself, and stays leader if the transfer fails', async () => {
     const transferLeadership = jest.fn().mockResolvedValueOnce(undefined);
     transferLeadership.mockRejectedValueOnce(new LogError('refused', 'nobody took over'));
     const changeMembership = jest.fn();
@@ -84,7 +84,7 @@ describe('a leader that is to be removed', () => {
     expect(transferLeadership).toHaveBeenCalledWith(null, expect.anything());
     expect(logger.warn).not.toHaveBeenCalled();
     await reconciler.perform();
-    expect(logger.warn).toHaveBeenCalledWith('leadership was not handed over: nobody took over');
+    expect(logger.warn).toHaveBeenCalledWith('leadership transfer failed: nobody took over');
     expect(changeMembership).not.toHaveBeenCalled();
   });
 });

@@ -15,10 +15,10 @@ import { canBeMade, changesDue } from './membership.rules';
 
 const changeMs = 5_000;
 
-/** The leader brings the Raft configuration to what the members are meant to be, one change at a time. */
+/** A leader task that makes the Raft configuration match the members' desired roles, one change at a time. */
 @Injectable()
 export class Reconciler implements LeaderTask, OnModuleInit {
-  readonly name = 'bring the configuration to the wanted members';
+  readonly name = 'reconcile the Raft configuration';
   #toldWaiting = '';
 
   constructor(
@@ -47,7 +47,8 @@ export class Reconciler implements LeaderTask, OnModuleInit {
     this.#tellWaiting(due.filter((change) => !canBeMade(change, configuration, progress)));
     if (step === undefined) return;
     const own = known.find((member) => member.nodeId === nodeId)?.member;
-    // Another node leads before this one is removed, so that the others need no election.
+    // Transfer leadership before this node is removed or demoted, so that the others do not have to wait for an
+    // election timeout.
     if (step.type !== 'add-voter' && step.member === own) {
       await handOverLeadership(log, { to: null, timeoutMs: changeMs }, this.logger);
       return;
@@ -58,19 +59,19 @@ export class Reconciler implements LeaderTask, OnModuleInit {
     this.tasks.wake();
   }
 
-  /** Enough other voters were alive when this was decided. Since then another vote may have been taken or lost. */
+  /** Enough voters were alive when these changes were committed, but one may have been removed or failed since. */
   #tellWaiting(changes: readonly MemberChange[]): void {
     const waiting = changes.map(({ type, member }) => `${type} ${member}`).join(', ');
     if (waiting !== '' && waiting !== this.#toldWaiting)
-      this.logger.warn(`membership: ${waiting} waits until enough other voters live`);
+      this.logger.warn(`membership: ${waiting} is blocked until enough other voters are alive`);
     this.#toldWaiting = waiting;
   }
 
-  /** Requests to an earlier leader are over. A new leader that is still applying entries meets them too. */
+  /** Ignores requests from an earlier term, which a new leader also sees while it catches up on the log. */
   #handOver(to: string | null, requestedTerm: number): void {
     const { log, sharesDatabase } = this.node;
     const { role, term } = log.status();
-    // With a shared database, the replica that got the request passes the lease on.
+    // With a shared database, the replica that received the request transfers the lease.
     if (sharesDatabase || role !== 'leader' || term !== requestedTerm) return;
     void handOverLeadership(log, { to, timeoutMs: changeMs }, this.logger);
   }

@@ -11,7 +11,7 @@ import { clusterMembers } from './cluster-members.table';
 import { announceMember } from './commands/announce-member.command';
 import { PeerDirectory } from './peer-directory';
 
-/** No node can have this name. */
+/** No real node can have this ID. */
 const all = {
   ...{ nodeId: 'all replicas', incarnation: 'shared' },
   ...{ raftAddress: 'the shared database', apiAddress: 'the shared database' },
@@ -19,13 +19,12 @@ const all = {
 const passMs = 5_000;
 
 /**
- * Replicas that share a database come and go with their processes, and never use a name again. So they have no rows of
- * their own among the members. One row stands for all of them, with the newest cluster version that they all
- * understand.
+ * Maintains one member row for all replicas that share a database, holding the highest cluster version that they all
+ * support. Replicas get no rows of their own, because they come and go with their processes and never reuse a name.
  */
 @Injectable()
 export class SharedReplicas implements LeaderTask, OnModuleInit {
-  readonly name = 'say what the replicas understand';
+  readonly name = "announce the replicas' cluster version";
 
   constructor(
     private readonly node: ConsensusNode,
@@ -45,19 +44,19 @@ export class SharedReplicas implements LeaderTask, OnModuleInit {
     const clusterVersion = Math.min(newestClusterVersion, ...versions);
     const { state } = this.consensus;
     const told = state.of(clusterMembers).get(all.nodeId);
-    // A replica with an older build cannot load this state, so it does not serve, and does not count.
+    // A replica with an older build cannot load this state, so it is not serving and can be ignored.
     if (clusterVersion < state.clusterVersion) return;
     if (told?.clusterVersion === clusterVersion && told.version === release) return;
     await this.consensus.executeAsSystem(announceMember, { ...all, version: release, clusterVersion });
   }
 
-  /** Makes another replica lead: the named one, or the one that has applied most. */
+  /** Transfers the lease to the specified replica, or to the one with the highest applied index. */
   async passLease(to: string | null): Promise<void> {
     try {
       await this.node.log.transferLeadership(to, { deadlineMs: performance.now() + passMs });
     } catch (error) {
       if (!(error instanceof LogError)) throw error;
-      // The replica has gone since the caller looked.
+      // The replica has left since the caller checked.
       if (error.code === 'refused') reject('member-not-found');
       reject('no-leader', { detail: error.message, retryAfterSeconds: 1 });
     }

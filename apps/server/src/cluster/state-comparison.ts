@@ -13,7 +13,7 @@ import type { Verdict } from './divergence.rules';
 
 const hashesMethod = 'cluster/hashes';
 const intervalMs = 2_000;
-/** As long as no verdict can be given. */
+/** The shorter interval used while the verdict is `unknown`. */
 const unknownMs = 250;
 const askMs = 1_000;
 const handOverMs = 5_000;
@@ -21,9 +21,9 @@ const handOverMs = 5_000;
 type HashesAnswer = readonly (readonly [index: number, hash: string])[];
 
 /**
- * Compares the state hash of this node with those of the other members at the same index. Equal logs make equal states,
- * so a difference means damage, or an `apply` that is not deterministic. The node then stops serving if most voters
- * have another state, or if no majority agrees.
+ * Compares this node's state hash with those of the other members at the same index. Equal logs produce equal states,
+ * so a difference means corruption or a non-deterministic `apply`. The node stops serving if a majority of voters has a
+ * different state, or if there is no majority.
  */
 @Injectable()
 export class StateComparison implements OnModuleInit, OnApplicationBootstrap, OnModuleDestroy {
@@ -39,7 +39,7 @@ export class StateComparison implements OnModuleInit, OnApplicationBootstrap, On
     private readonly logger: PinoLogger,
   ) {}
 
-  /** The members that hold another state than this node, as far as it knows. */
+  /** The members whose state is known to differ from this node's. */
   get apart(): readonly string[] {
     return this.#apart;
   }
@@ -95,7 +95,7 @@ export class StateComparison implements OnModuleInit, OnApplicationBootstrap, On
     return answer.then((hashes) => new Map(hashes)).catch(() => null);
   }
 
-  /** The recorded hashes and the current one: in an idle cluster all nodes are at the same index. */
+  /** Returns the recorded hashes plus the current one, because in an idle cluster all nodes are at the same index. */
   #own(): CheckpointHashes {
     const { machine, hashCheckpoints } = this.node;
     return new Map([...hashCheckpoints.hashes, [machine.position.index, machine.hash]]);
@@ -105,22 +105,24 @@ export class StateComparison implements OnModuleInit, OnApplicationBootstrap, On
     const news = apart.filter((nodeId) => !this.#apart.includes(nodeId));
     this.#apart = apart;
     for (const nodeId of news)
-      this.logger.error(`state hash: ${nodeId} holds another state than this node (${this.network.identity.nodeId})`);
+      this.logger.error(
+        `state hash mismatch: ${nodeId} has a different state than this node (${this.network.identity.nodeId})`,
+      );
   }
 
   #close(verdict: 'minority' | 'no-majority'): void {
     const { nodeId } = this.network.identity;
     const found =
       verdict === 'minority'
-        ? `The state hash of ${nodeId} differs from that of most members`
-        : 'No majority of the members has the same state hash';
-    // If nobody knows which state is right, another leader is no better.
+        ? `The state hash of ${nodeId} differs from that of the majority`
+        : 'No majority of members has the same state hash';
+    // Without a majority the correct state is unknown, so another leader would be no better.
     this.#mustNotLead = verdict === 'minority';
-    if (this.readiness.close(`${found}: the node serves no more.`))
-      this.logger.error(`${found}: the node serves no more. ${ways[verdict]}`);
+    if (this.readiness.close(`${found}: this node has stopped serving.`))
+      this.logger.error(`${found}: this node has stopped serving. ${ways[verdict]}`);
   }
 
-  /** It may be elected again: it still votes. */
+  /** Runs after every comparison, because the node is still a voter and may be elected again. */
   async #handOver(): Promise<void> {
     const { log } = this.node;
     if (log.status().role !== 'leader') return;
@@ -130,7 +132,7 @@ export class StateComparison implements OnModuleInit, OnApplicationBootstrap, On
 
 const ways = {
   minority:
-    'A restart loads its state from its database again; if that is what differs, remove the node and let it join again, ' +
-    'with an empty DATA_DIR, an empty database and another NODE_ID.',
-  'no-majority': 'Restore a backup, or find out which node is right (docs/operate/backup.md).',
+    'Restart it to reload its state from its database. If the database itself has diverged, remove the node and ' +
+    'rejoin it with an empty DATA_DIR, an empty database and a new NODE_ID.',
+  'no-majority': 'Restore a backup, or determine which node has the correct state (docs/operate/backup.md).',
 } as const;

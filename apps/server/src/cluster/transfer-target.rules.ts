@@ -1,9 +1,9 @@
 import type { LogMember } from '@config-guardian/raft-node';
 
-/** How long the database of each voter has accepted nothing, by node id. Voters that did not answer are missing. */
+/** How long each voter's database has been stalled, by node ID. Voters that did not respond are omitted. */
 export type StallsByNode = ReadonlyMap<string, number>;
 
-/** The voter whose database works and, of several, the one that is furthest ahead. */
+/** Returns the most up-to-date voter that has a healthy database. */
 export function chooseTransferTarget(
   members: readonly LogMember[],
   stalls: StallsByNode,

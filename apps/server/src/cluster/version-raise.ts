@@ -9,7 +9,9 @@ import { clusterMembers } from './cluster-members.table';
 import { raiseVersion } from './commands/raise-version.command';
 import { commonClusterVersion } from './member.rules';
 
-/** The last step of a rolling upgrade: when every member runs a newer build, the cluster uses what it brings. */
+/**
+ * Completes a rolling upgrade: once every member runs a newer build, raises the cluster version to enable its features.
+ */
 @Injectable()
 export class VersionRaise implements LeaderTask, OnModuleInit {
   readonly name = 'raise the cluster version';
@@ -26,12 +28,12 @@ export class VersionRaise implements LeaderTask, OnModuleInit {
 
   async perform(): Promise<void> {
     const { state } = this.consensus;
-    // First members have no row until they have announced themselves; until then nobody knows what they understand.
+    // A founding member has no row until it announces itself, so the version that it supports is unknown until then.
     const isSilent = ({ nodeId }: { readonly nodeId: string }): boolean => !state.of(clusterMembers).get(nodeId);
     if (!this.consensus.sharesDatabase && this.consensus.status().members.some(isSilent)) return;
     const common = Math.min(commonClusterVersion(state), newestClusterVersion);
     if (common <= state.clusterVersion) return;
     const { result } = await this.consensus.executeAsSystem(raiseVersion, { clusterVersion: common });
-    this.logger.info(`the cluster runs at version ${result.clusterVersion}`);
+    this.logger.info(`cluster version raised to ${result.clusterVersion}`);
   }
 }

@@ -9,7 +9,7 @@ import type { MemberIdentity, Newcomer } from './member.rules';
 
 const askMs = 5_000;
 
-/** Finds a waiting node with the data that an administrator entered. */
+/** Contacts a node that is waiting to join, using the details that an administrator entered. */
 @Injectable()
 export class WaitingNodes {
   constructor(
@@ -17,31 +17,30 @@ export class WaitingNodes {
     private readonly logger: PinoLogger,
   ) {}
 
-  /** Returns the node at the address. Rejects if another node is there, or one of another cluster. */
+  /** Returns the node at the address. Rejects if it has a different ID or belongs to another cluster. */
   async find({ id, raftAddress, apiAddress }: AddMemberDto): Promise<Newcomer> {
     if (!this.network.transport)
-      reject(
-        'node-not-joinable',
-        'The node that you ask was started without CLUSTER_SECRET, so no other can reach it.',
-      );
+      reject('node-not-joinable', 'This node was started without CLUSTER_SECRET, so other nodes cannot connect to it.');
     const { from, incarnation, role } = await this.#ask(raftAddress);
     if (from.nodeId !== id) reject('node-not-joinable', `The node at ${raftAddress} is ${from.nodeId}, not ${id}.`);
     const { version, clusterVersion } = from;
     return { nodeId: id, incarnation, raftAddress, apiAddress, ...(role && { role }), version, clusterVersion };
   }
 
-  /** Tells the node that it was admitted. If that fails, the node learns it from its next request. */
+  /** Notifies the node that it was added. If this fails, the node finds out with its next join request. */
   async invite({ nodeId, raftAddress }: MemberIdentity): Promise<void> {
     const { clusterId } = this.network.identity;
     try {
       await this.network.askAt(raftAddress, invitedMethod, { clusterId }, askMs);
     } catch (error) {
       if (!(error instanceof PeerError)) throw error;
-      if (error.code !== 'formed') this.logger.warn(`${nodeId} was not told that it is a member: ${error.message}`);
+      if (error.code !== 'formed') this.logger.warn(`could not notify ${nodeId} that it was added: ${error.message}`);
     }
   }
 
-  /** A waiting node reports its incarnation. One that already belongs to this cluster reported it in the handshake. */
+  /**
+   * A waiting node reports its incarnation in the response. A node that has already joined reports it in the handshake.
+   */
   async #ask(address: string): Promise<{ readonly from: PeerIdentity } & Pick<Newcomer, 'incarnation' | 'role'>> {
     const { clusterId } = this.network.identity;
     try {
@@ -49,7 +48,7 @@ export class WaitingNodes {
       return { from, incarnation: answer.incarnation, role: answer.role };
     } catch (error) {
       if (!(error instanceof PeerError)) throw error;
-      if (error.code !== 'formed') return reject('node-not-joinable', `No waiting node answers: ${error.message}.`);
+      if (error.code !== 'formed') return reject('node-not-joinable', `No waiting node responded: ${error.message}.`);
     }
     const { from } = await this.network.askAt(address, 'cluster/standing', {}, askMs);
     if (from.clusterId !== clusterId) reject('node-not-joinable', `The node at ${address} belongs to another cluster.`);

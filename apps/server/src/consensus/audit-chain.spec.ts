@@ -24,12 +24,12 @@ const columns = getMetadataArgsStorage()
   .map(({ propertyName }) => propertyName)
   .filter((name) => name !== 'hash' && name !== 'previousHash');
 
-it.each(columns)('the hash of an audit record vouches for its %s: a later column could be changed unseen', (name) => {
+it.each(columns)('the hash of an audit record covers its %s column, so that a change cannot go unnoticed', (name) => {
   const changed = { ...record, [name]: 'something else' } as UnchainedAuditRecord;
   expect(auditHash(changed, 'before')).not.toBe(auditHash(record, 'before'));
 });
 
-it('the hash of an audit record vouches for the record before it', () => {
+it("the hash of an audit record covers the previous record's hash", () => {
   expect(columns).toHaveLength(13);
   expect(auditHash(record, 'another')).not.toBe(auditHash(record, 'before'));
 });

@@ -8,7 +8,9 @@ export const auditRecords = defineHistory<AuditRecordEntity>({
   key: ['index'],
 });
 
-/** The last link of the chain. Part of the replicated state, so that deleted records at the end are noticed. */
+/**
+ * The last link of the hash chain. It is part of the replicated state, so that deleting the newest records is detected.
+ */
 export interface AuditHead {
   readonly index: number;
   readonly hash: string;
@@ -18,7 +20,7 @@ export const firstAuditHead: AuditHead = { index: 0, hash: '0'.repeat(64) };
 
 export type UnchainedAuditRecord = Omit<AuditRecordEntity, 'hash' | 'previousHash'>;
 
-/** SHA-256 over the previous hash and every other column, as JSON in a fixed order. */
+/** Returns the SHA-256 of the previous hash and every other column, encoded as JSON in a fixed order. */
 export function auditHash(record: UnchainedAuditRecord, previousHash: string): string {
   const {
     index,

@@ -1,7 +1,7 @@
 import { Column, Entity, Index, PrimaryColumn } from 'typeorm';
 import { safeInteger, timestamp } from '../database/columns';
 
-/** One line of the audit chain: every applied command, accepted or rejected, in log order. */
+/** One record of the audit log. Every applied command, accepted or rejected, gets one, in log order. */
 @Entity({ name: 'audit_records', comment: 'One line per applied command, chained by hash; append-only.' })
 @Index('audit_records_by_project', ['projectId', 'index'])
 @Index('audit_records_by_actor', ['actorId', 'index'])

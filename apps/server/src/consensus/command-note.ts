@@ -1,16 +1,17 @@
 import type { CommandDefinition, CommandResult } from './command';
 
-/** A payload that may contain the reason for the change. */
+/** A payload with an optional note that gives the reason for the change. */
 export interface MayHaveNote {
   readonly note?: string | null;
 }
 
-/** What to spread into a payload: `{ note }`, or `{}` without a reason. */
+/** Returns `{ note }`, or `{}` if there is no note, for spreading into a payload. */
 export const noteOf = ({ note }: MayHaveNote): { readonly note?: string } => (note ? { note } : {});
 
 /**
- * The next version of a command, which accepts a note. Its applier is that of the first version, which stores the note if
- * there is one. So requests without a note are executed, recorded and repeated as before.
+ * Derives the next version of a command, which accepts a note. It shares the original `apply`, which stores the note if
+ * there is one. Requests without a note keep using the original version, so they are executed, audited and deduplicated
+ * as before.
  */
 export function withNote<Payload extends MayHaveNote, Result extends CommandResult>(
   command: CommandDefinition<Payload, Result>,
@@ -27,7 +28,7 @@ export function withNote<Payload extends MayHaveNote, Result extends CommandResu
   };
 }
 
-/** The version of the command for this request: the next one only if there is a note. */
+/** Selects the command version for a request: the next version if it has a note, otherwise the original. */
 export const commandFor = <Payload extends MayHaveNote, Result extends CommandResult>(
   command: CommandDefinition<Payload, Result>,
   request: MayHaveNote,

@@ -1,7 +1,7 @@
 import { Column, Entity, PrimaryColumn } from 'typeorm';
 import { safeInteger } from '../database/columns';
 
-/** The first outcome of a command, kept for as long as the exactly-once window reaches back. */
+/** The first outcome of a command. It is kept while the command is within the exactly-once window. */
 @Entity({ name: 'command_outcomes', comment: 'The exactly-once window: the first outcome of each recent command.' })
 export class CommandOutcomeEntity {
   @PrimaryColumn({ ...safeInteger, comment: 'Log index of the command.' })

@@ -9,51 +9,51 @@ import type { SealedHistory } from './sealed-history';
 import type { ReferenceDefinition, TableDefinition } from './state/table-definition';
 import type { StateView } from './state/state';
 
-/** Converts between ids and e-mail addresses of actors. */
+/** Maps between actor IDs and email addresses. */
 export interface ActorDirectory {
-  /** Undefined for a deleted one. */
+  /** Returns undefined if the actor was deleted. */
   emailOf(state: StateView, actorId: string): string | undefined;
   idOf(state: StateView, email: string): string | undefined;
 }
 
-/** The tokens with which programs ask. */
+/** Looks up API tokens. */
 export interface TokenDirectory {
-  /** The id of the token with this hash. */
+  /** Returns the ID of the token with this hash. */
   idOf(state: StateView, hash: string): string | undefined;
-  /** The caller that the token stands for at this time. Rejects `unauthenticated` and `token-expired`. */
+  /** Returns the caller that the token acts as at the given time. Rejects with `unauthenticated` or `token-expired`. */
   callerOf(state: StateView, tokenId: string, atMs: number): Caller;
-  /** Undefined for a deleted one. */
+  /** Returns undefined if the token was deleted. */
   nameOf(state: StateView, tokenId: string): string | undefined;
 }
 
-/** A project and its environment by their names. */
+/** The names of a project and its environment. */
 export interface NamedPlace {
   readonly projectName: string;
-  /** Null for a project that is no environment. */
+  /** Null if the project is not an environment. */
   readonly environment: string | null;
 }
 
-/** Undefined for what is gone. */
+/** A lookup by ID that returns undefined for a deleted item. */
 type ById<Result> = (state: StateView, id: string) => Result | undefined;
 
-/** All that the rest of the product has to know of a feature. */
+/** Everything that a feature registers with the rest of the server. */
 export interface Feature {
   readonly tables?: readonly object[];
   readonly commands?: readonly object[];
   readonly references?: readonly object[];
   readonly permissions?: readonly PermissionRule[];
-  /** Its values that are encrypted with SECRETS_KEYS. */
+  /** The feature's columns that are encrypted with SECRETS_KEYS. */
   readonly encrypted?: readonly EncryptedColumn[];
   readonly actors?: ActorDirectory;
   readonly tokens?: TokenDirectory;
   readonly sealedHistory?: SealedHistory;
-  /** What people call the things that audit records name by type and id. Not for those that have only an id. */
+  /** Display name lookups for audit subjects, by subject type. Types that have only an ID are omitted. */
   readonly subjects?: Readonly<Record<string, ById<string>>>;
   readonly placeOfProject?: ById<NamedPlace>;
   readonly environmentIdsOf?: (state: StateView, projectId: string) => readonly string[];
-  /** Groups of its routes in the API document, with a sentence on each. */
+  /** The feature's OpenAPI tags, each with a description. */
   readonly tags?: Readonly<Record<string, string>>;
-  /** Routes and services, which only a whole node loads. */
+  /** The feature's routes and services. Only a full node loads them. */
   readonly module?: () => Promise<Type>;
 }
 
@@ -62,28 +62,28 @@ const builtIn: readonly PermissionRule[] = [
   {
     rule: 'the-system',
     check: (_state, { actorId }) => {
-      if (actorId !== null) throw new Error('a command of the node itself was proposed for a user');
+      if (actorId !== null) throw new Error('a system command was proposed on behalf of a user');
     },
   },
 ];
 
-/** All commands, tables and permissions, registered by the features before the log starts. */
+/** All commands, tables and permission rules. Features register them before the log starts. */
 export class CommandRegistry {
   readonly #commands = new Map<string, CommandDefinition>();
   readonly #tables = new Map<string, TableDefinition<object, string>>();
   readonly #references: ReferenceDefinition[] = [];
   readonly encryptedColumns: EncryptedColumn[] = [];
-  /** Knows nobody until a feature provides users. */
+  /** Finds no actors until a feature provides users. */
   actors: ActorDirectory = { emailOf: () => undefined, idOf: () => undefined };
-  /** Knows no tokens until a feature provides them. */
+  /** Finds no tokens until a feature provides them. */
   tokens: TokenDirectory = {
     idOf: () => undefined,
     callerOf: () => reject('unauthenticated'),
     nameOf: () => undefined,
   };
-  /** Undefined if no feature has rows that audit records cover. */
+  /** Undefined if no feature has history rows that the audit chain covers. */
   sealedHistory: SealedHistory | undefined;
-  /** Knows no place until a feature provides projects. */
+  /** Finds no projects until a feature provides them. */
   placeOfProject: ById<NamedPlace> = () => undefined;
   environmentIdsOf: (state: StateView, projectId: string) => readonly string[] = () => [];
   readonly #subjects = new Map<string, ById<string>>();
@@ -107,7 +107,7 @@ export class CommandRegistry {
   }
 
   register(feature: Feature): void {
-    // The lists of a feature contain definitions with different types of rows and payloads, which are erased here.
+    // A feature's lists mix definitions with different row and payload types. Those types are erased here.
     for (const table of (feature.tables ?? []) as readonly TableDefinition<object, string>[]) {
       if (this.#tables.has(table.name)) throw new Error(`table ${table.name} is registered twice`);
       this.#tables.set(table.name, table);

@@ -3,32 +3,35 @@ import { reject } from '../common/problems/rejected';
 import type { StateView } from './state/state';
 import type { WritableState } from './state/transaction';
 
-/** Who may execute a command: the name of a registered rule and its argument. Declared once, checked by guard and apply. */
+/**
+ * Specifies who may execute a command, as the name of a registered rule and its argument. Declared once, and checked by
+ * both the guard and `apply`.
+ */
 export interface Permission {
   readonly rule: string;
   readonly argument?: string;
 }
 
-/** What a rule looks at: the payload of a command, or the path parameters of a request. */
+/** The input to a rule: a command's payload, or a request's path parameters. */
 export type PermissionSubject = Readonly<Record<string, unknown>>;
 
 export interface PermissionRule {
   readonly rule: string;
-  /** Rejects (unauthenticated, forbidden, project-not-found, ...) or returns. */
+  /** Rejects (`unauthenticated`, `forbidden`, `project-not-found`, ...) if the caller lacks the permission. */
   check(state: StateView, caller: Caller, subject: PermissionSubject, argument: string | undefined): void;
 }
 
-/** Needs no actor: something in the payload (the hash of a refresh token) is the credential. */
+/** Requires no actor, because the payload carries the credential (such as the hash of a refresh token). */
 export const anyone: Permission = { rule: 'anyone' };
 /** Only for commands that the node itself proposes. */
 export const theSystem: Permission = { rule: 'the-system' };
 
-/** What an applier gets besides state and payload. */
+/** The context passed to `apply`, in addition to the state and the payload. */
 export interface ApplyContext extends Caller {
   readonly index: number;
-  /** Milliseconds since the epoch, stamped by the leader, never earlier than the entry before. */
+  /** Milliseconds since the epoch, set by the leader. Never earlier than the previous entry's time. */
   readonly atMs: number;
-  /** The same moment in RFC 3339. */
+  /** The same time in RFC 3339 format. */
   readonly at: string;
 }
 
@@ -38,16 +41,16 @@ export interface AuditSubject {
   readonly projectId?: string | null;
 }
 
-/** What the audit record says about a command, besides actor, time and outcome. Never content, never secrets. */
+/** The command-specific part of an audit record. Must never include config content or secrets. */
 export interface AuditNote {
   readonly subject: AuditSubject;
-  /** One sentence for a person. */
+  /** One human-readable sentence. */
   readonly summary: string;
   readonly versionBefore?: number | null;
   readonly versionAfter?: number | null;
 }
 
-/** JSON that fits the exactly-once window: ids, versions, times; no content and no secret. */
+/** JSON small enough for the exactly-once window: IDs, versions and times, but no content or secrets. */
 export type CommandResult = object | null;
 
 /** The previous version of the command, and how to convert the payload to it. */
@@ -56,32 +59,38 @@ export interface Predecessor<Payload, Result extends CommandResult> {
   payload(payload: Payload): object;
 }
 
-/** A command and those that stand for it in older clusters. */
+/** A command and its fallbacks for older cluster versions. */
 export interface Succeeding {
   readonly since?: number;
   readonly before?: { readonly command: Succeeding };
 }
 
 export interface CommandDefinition<Payload extends object = object, Result extends CommandResult = CommandResult> {
-  /** `noun.verb`; together with `version` it names an encoding that never changes once released. */
+  /** `noun.verb`. Together with `version`, it identifies an encoding that never changes once released. */
   readonly type: string;
   readonly version: number;
-  /** The cluster version from which on the command may be proposed; 1 by default. */
+  /** The minimum cluster version at which the command may be proposed. Defaults to 1. */
   readonly since?: number;
-  /** The replacement in an older cluster. */
+  /** The fallback for older cluster versions. */
   readonly before?: Predecessor<Payload, Result>;
   readonly requires: Permission;
-  /** Allows programs to execute this with a token for programs. Other commands need a login. */
+  /** Allows API tokens to execute this command. Other commands require a session. */
   readonly isForPrograms?: true;
-  /** Pure: load, check, write, return. Rejects for an expected refusal; any other exception halts the node. */
+  /**
+   * Must be deterministic: load, check, write, return. Rejects for an expected failure; any other exception halts the
+   * node.
+   */
   apply(state: WritableState, payload: Payload, context: ApplyContext): Result;
-  /** False for frequent commands of the node itself, which leave no audit record. */
+  /** False for frequent system commands, which leave no audit record. */
   readonly isAudited?: false;
-  /** For the audit record. `result` is null when the command was rejected. */
+  /** Describes the command for the audit log. `result` is null if the command was rejected. */
   audit(payload: Payload, result: Result | null): AuditNote;
-  /** Records something about a rejected command besides its audit record. It may only append to a history. */
+  /**
+   * Records extra data about a rejected command, in addition to its audit record. It may only append to a history
+   * table.
+   */
   noteRefusal?(state: Pick<WritableState, 'append'>, payload: Payload, context: ApplyContext): void;
-  /** The part of a large result that the exactly-once window keeps, for answers to a repeated command. */
+  /** Reduces a large result to the part that the exactly-once window stores for replaying to a retried command. */
   keep?(result: Result): CommandResult;
 }
 
@@ -92,8 +101,8 @@ export function defineCommand<Payload extends object, Result extends CommandResu
 }
 
 /**
- * The newest version of the command that all members of a cluster of this version understand. Rejects when there is none:
- * what is new in a release waits until the last member runs it.
+ * Returns the newest version of the command that this cluster version supports. Rejects if there is none, because a
+ * release's new features are unavailable until every member runs it.
  */
 export function proposable<Payload extends object, Result extends CommandResult>(
   definition: CommandDefinition<Payload, Result>,
@@ -108,7 +117,7 @@ export function proposable<Payload extends object, Result extends CommandResult>
   return proposable(before.command as CommandDefinition<object, Result>, before.payload(payload), clusterVersion);
 }
 
-/** The first cluster version in which the command, or one that stands for it, may be proposed. */
+/** Returns the lowest cluster version at which the command, or one of its fallbacks, may be proposed. */
 export const understoodSince = ({ since = 1, before }: Succeeding): number =>
   before ? understoodSince(before.command) : since;
 

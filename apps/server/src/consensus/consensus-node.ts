@@ -27,14 +27,16 @@ import type { Applied, StateMachine } from './state-machine';
 import { SharedLog } from './shared/shared-log';
 import { GivenIndexes } from './succession/given-indexes';
 
-/** How often the state is confirmed. While there is a leader, local reads are hardly older than this. */
+/**
+ * How often the state is confirmed with the leader. While there is a leader, local reads are at most about this stale.
+ */
 const confirmEveryMs = 100;
-/** How long a stop waits for a start that is still running. */
+/** How long shutdown waits for a startup that is still in progress. */
 const abandonMs = 500;
 
 const nothing = (): void => undefined;
 
-/** Connects log, state machine and persister, and starts and stops them in the right order. */
+/** Connects the log, the state machine and the persister, and starts and stops them in the right order. */
 @Injectable()
 export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstrap, OnModuleDestroy {
   readonly applied = new Watermark();
@@ -43,7 +45,7 @@ export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstr
   readonly clock = new LogClock((aheadMs) =>
     this.logger.warn(
       { aheadMs },
-      'the times of the log are ahead of the clock of this machine: this one is behind, or that of a leader is or was ahead',
+      "log time is ahead of this machine's clock: either this clock is behind, or a leader's clock is or was ahead",
     ),
   );
   readonly #listeners: ((applied: Applied) => void)[] = [];
@@ -51,7 +53,7 @@ export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstr
   #confirming: NodeJS.Timeout | undefined;
   readonly #stopping = new AbortController();
   #start: Promise<void> | undefined;
-  /** Why the state of a replica has to be loaded again. */
+  /** Set while a replica is reloading its state, to the reason for the reload. */
   #behind: string | undefined;
 
   constructor(
@@ -87,7 +89,7 @@ export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstr
     return this.#running.state.persister;
   }
 
-  /** Whether log and tables are in a database that all replicas share. */
+  /** True if the log and the tables are in a database that all replicas share. */
   get sharesDatabase(): boolean {
     return this.options.engine === 'database';
   }
@@ -109,15 +111,18 @@ export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstr
     return state instanceof NodeState ? state.snapshots : undefined;
   }
 
-  /** Resolves when this node can serve; rejects with the reason why it cannot start. */
+  /** Resolves when this node can serve. Rejects if it cannot start. */
   get started(): Promise<void> {
-    return this.#start ?? Promise.reject(new Error('the node was not told to start'));
+    return this.#start ?? Promise.reject(new Error('the node has not been started'));
   }
 
-  /** Starts in the background, so that the probes answer meanwhile and say what the node waits for. */
+  /**
+   * Starts in the background, so that health probes can respond in the meantime and report what the node is waiting
+   * for.
+   */
   onApplicationBootstrap(): void {
     this.#start = this.#boot(this.#stopping.signal);
-    // Callers of `started` get the error.
+    // The error is delivered to callers of `started`.
     this.#start.catch(() => undefined);
   }
 
@@ -151,7 +156,7 @@ export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstr
     onStarted();
     signal.throwIfAborted();
     await this.#serve(log, barrier);
-    this.logger.info({ appliedIndex: this.applied.value, ...log.identity }, 'the node serves');
+    this.logger.info({ appliedIndex: this.applied.value, ...log.identity }, 'node is ready to serve');
   }
 
   #parts(): NodeParts {
@@ -161,12 +166,12 @@ export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstr
     return { clock, hashCheckpoints, observed, shownIndex: applied.value, onReplaced, onBehind };
   }
 
-  /** The log does not continue what this replica has applied, so the state is loaded from the tables again. */
+  /** Reloads the state from the tables, because the log no longer continues from this replica's applied index. */
   #reload(reason: string): void {
     if (this.#behind !== undefined || this.#stopping.signal.aborted) return;
     this.#behind = reason;
-    this.logger.warn(`the state is loaded again: ${reason}`);
-    this.readiness.wait('The state is being loaded again.');
+    this.logger.warn(`reloading state: ${reason}`);
+    this.readiness.wait('The state is being reloaded.');
     const before = this.#start;
     this.#start = (async () => {
       await before?.catch(nothing);
@@ -186,8 +191,8 @@ export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstr
   }
 
   /**
-   * Replaces log and database as a whole: stops everything that uses them, runs `change`, and starts again with the
-   * result. Rejects if `change` does. If the node cannot start again, its process ends.
+   * Replaces the log and the database: stops everything that uses them, runs `change`, and starts again. Rejects if
+   * `change` does. If the node cannot start again, the process exits.
    */
   async restart<Result>(
     reason: string,
@@ -211,7 +216,7 @@ export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstr
     this.applied.raise(appliedIndex);
     this.clock.follow(this.machine.position.lastAtMs);
     this.events.emitReplaced(appliedIndex);
-    this.logger.info({ appliedIndex }, 'the state was replaced by a snapshot of the leader');
+    this.logger.info({ appliedIndex }, 'state replaced by a snapshot from the leader');
   }
 
   async #serve(log: ReplicatedLog<Applied>, barrier: ReadBarrier): Promise<void> {
@@ -221,7 +226,7 @@ export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstr
       throw new WrongSetting(
         'CLUSTER_SECRET',
         'no value',
-        `the secret of the cluster, because the log in DATA_DIR is of a member of one (${members.length} members)`,
+        `the cluster secret, because the log in DATA_DIR belongs to a cluster with ${members.length} members`,
       );
     const leads = (): boolean => log.status().role === 'leader';
     let leader = log.status().leaderId;
@@ -231,7 +236,7 @@ export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstr
       if (now) this.tasks.wake();
     });
     if (isAlone) {
-      // Without peers, the node serves only after the first round of tasks, so that it has its first administrator.
+      // A single node serves only after the first round of leader tasks, so that its first administrator exists.
       await barrier.confirm();
       await this.tasks.start(leads, () => barrier.confirm());
     }
@@ -242,14 +247,14 @@ export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstr
   }
 
   /**
-   * A LogError is not logged: without a leader the state gets old, and reads that need a fresh one report it. Any other
-   * error is a bug.
+   * A LogError is not logged: without a leader the state becomes stale, and reads that need a fresh state report that.
+   * Any other error is a bug.
    */
   async #confirm(barrier: ReadBarrier): Promise<void> {
     try {
       await barrier.confirm();
     } catch (error) {
-      if (!(error instanceof LogError)) this.logger.error({ err: error }, 'the state could not be confirmed');
+      if (!(error instanceof LogError)) this.logger.error({ err: error }, 'failed to confirm the state');
     }
   }
 
@@ -271,7 +276,7 @@ export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstr
     return results;
   }
 
-  /** Calls the listener for each applied entry, whatever its outcome. It must not throw. */
+  /** Calls the listener for each applied entry, regardless of its outcome. The listener must not throw. */
   onApplied(listener: (applied: Applied) => void): void {
     this.#listeners.push(listener);
   }
@@ -280,7 +285,7 @@ export class ConsensusNode implements LogConsumer<Applied>, OnApplicationBootstr
     return this.#running.state.ready();
   }
 
-  /** Resolves when every connection to PostgreSQL sees the changes up to this index. */
+  /** Resolves when the changes up to this index are visible to every PostgreSQL connection. */
   waitForFlush(index: number): Promise<void> {
     return this.#running.state.waitForFlush(index);
   }

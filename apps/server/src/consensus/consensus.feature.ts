@@ -4,7 +4,7 @@ import { commandOutcomes } from './outcome-window';
 import { formerClusters } from './succession/former-clusters.table';
 import { succeedCluster } from './succession/succeed-cluster.command';
 
-/** The tables and commands of every state machine, whatever its features. */
+/** The tables and commands that every state machine has, regardless of its features. */
 export const consensusFeature = {
   tables: [auditRecords, commandOutcomes, formerClusters, deletions],
   commands: [succeedCluster],

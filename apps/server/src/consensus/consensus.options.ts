@@ -2,27 +2,27 @@ import type { RaftLogOptions } from '@config-guardian/raft-node';
 import type { ConsensusEngine } from '../common/settings/consensus-settings';
 import type { CommandRegistry } from './command.registry';
 
-/** What the node needs to know before it can take part; injected by the composition root. */
+/** The settings that a node needs to participate in consensus. Injected by the composition root. */
 export interface ConsensusOptions {
   readonly nodeId: string;
-  /** Where the log is kept: on the disks of the nodes, or in a database that they share. */
+  /** Where the log is stored: on each node's disk, or in a shared database. */
   readonly engine?: ConsensusEngine;
   /** The tables, commands and rules of all features. */
   readonly registry: CommandRegistry;
-  /** The directory of the log. */
+  /** The directory that holds the log. */
   readonly logDirectory: string;
-  /** Where snapshots are stored while they are transferred. Without it, this node neither sends nor receives any. */
+  /** Where snapshots are stored during a transfer. If unset, this node neither sends nor receives snapshots. */
   readonly snapshotsDirectory?: string;
-  /** Ends the process: the state or the disk can no longer be trusted. */
+  /** Exits the process, because the state or the disk can no longer be trusted. */
   readonly onFatal: (error: Error) => void;
-  /** The heartbeat of a leader, and how long it may be missing before an election. */
+  /** The leader's heartbeat interval and the election timeout. */
   readonly timing?: RaftLogOptions['timing'];
   /**
-   * For how many log indexes the outcome of a command is kept, to answer its repetitions. The same on every node. Tests
+   * How many log indexes a command's outcome is kept for, to deduplicate retries. Must be the same on every node. Tests
    * shorten it.
    */
   readonly windowLength?: number;
-  /** Tests replace the disk under the log and the limits of its queue, to make the disk hang and the queue overflow. */
+  /** Lets tests replace the log's file system and queue limits, to simulate a hung disk or a full queue. */
   readonly log?: Pick<RaftLogOptions, 'fileSystem' | 'limits'>;
 }
 

@@ -22,30 +22,30 @@ import { requireStorable } from './persister/storable';
 import type { StateView } from './state/state';
 import { refuse } from './succession/given-indexes';
 
-/** The outcome of a command that was applied. */
+/** The outcome of an applied command. */
 export interface Executed<Result> {
   readonly index: number;
   readonly result: Result;
-  /** The command had been applied before; the result is the one of that first time. */
+  /** True if the command had already been applied. `result` is then the original result. */
   readonly repeated: boolean;
 }
 
-/** The part of consensus that features use: the state to read, barriers to wait for, and a way to make changes. */
+/** The consensus API for features: read the state, wait for read barriers, and execute commands. */
 @Injectable()
 export class ConsensusService {
   constructor(private readonly node: ConsensusNode) {}
 
-  /** The current rows. Pass a barrier before reading; then read synchronously. */
+  /** The current rows. Pass a barrier first, then read synchronously. */
   get state(): StateView {
     return this.node.machine.state;
   }
 
-  /** Voters and learners; at least this node. */
+  /** The number of voters and learners. At least 1. */
   get memberCount(): number {
     return Math.max(1, this.node.log.status().members.length);
   }
 
-  /** Whether log and tables are in a database that all replicas share, so that nobody votes. */
+  /** True if the log and the tables are in a database that all replicas share, so there is no Raft quorum. */
   get sharesDatabase(): boolean {
     return this.node.sharesDatabase;
   }
@@ -54,14 +54,12 @@ export class ConsensusService {
     return this.node.applied.value;
   }
 
-  /**
-   * The time stamp that a command would get now, in milliseconds since the epoch. Expiry times are compared with it.
-   */
+  /** The timestamp that a command would get now, in milliseconds since the epoch. Compare expiry times with this. */
   get now(): number {
     return this.node.clock.now;
   }
 
-  /** How long ago the state was last known to contain every acknowledged write, in milliseconds. */
+  /** Milliseconds since the state was last known to contain every acknowledged write. */
   get stateAgeMs(): number {
     return this.node.isStarted ? this.node.barrier.ageMs : Infinity;
   }
@@ -78,7 +76,7 @@ export class ConsensusService {
     return this.node.log.status();
   }
 
-  /** Rejects unless the caller may do this in the current state. */
+  /** Rejects unless the caller has the permission in the current state. */
   checkPermission(permission: Permission, caller: Caller, subject: PermissionSubject): void {
     this.node.machine.registry.checkPermission(this.state, permission, caller, subject);
   }
@@ -87,17 +85,15 @@ export class ConsensusService {
     return this.node.machine.registry.tokens.idOf(this.state, tokenHash) !== undefined;
   }
 
-  /**
-   * Returns the caller who has the token for programs with this hash. Rejects `unauthenticated` and `token-expired`.
-   */
+  /** Returns the caller for the API token with this hash. Rejects with `unauthenticated` or `token-expired`. */
   callerWith(tokenHash: string): Caller {
     const { tokens } = this.node.machine.registry;
     const tokenId =
-      tokens.idOf(this.state, tokenHash) ?? reject('unauthenticated', 'This token was revoked, or is none.');
+      tokens.idOf(this.state, tokenHash) ?? reject('unauthenticated', 'This API token is invalid or has been revoked.');
     return tokens.callerOf(this.state, tokenId, this.now);
   }
 
-  /** Waits until this node's state may answer a read of this consistency. Resolves with the index of that state. */
+  /** Waits until this node's state can serve a read at the requested consistency. Resolves with the state's index. */
   async barrier(read: ReadConsistency, deadline: Deadline): Promise<number> {
     return observedBarrier(this.node.observed, read.level, () =>
       translateErrors(this.node.barrier.waitForIndex(read, deadline)),
@@ -105,37 +101,35 @@ export class ConsensusService {
   }
 
   /**
-   * Whether the index is ahead of every node of this cluster, and so belongs to another one. Rejects `no-leader` when this
-   * node cannot find out.
+   * Returns true if the index is ahead of every node in this cluster, and so must come from another cluster. Rejects
+   * with `no-leader` if this node cannot tell.
    */
   isAheadOfAll(index: number): Promise<boolean> {
     return translateErrors(this.node.barrier.isAheadOfAll(index));
   }
 
-  /** Rejects `index-not-reached` for an index that no client can have from this cluster. */
+  /** Rejects with `index-not-reached` if this cluster cannot have issued the index. */
   async requireGiven(index: number, deadline: Deadline): Promise<void> {
     this.node.givenIndexes.refuseForeign(index);
-    const late = (): never => reject('index-not-reached', `This node stands at index ${this.appliedIndex}.`);
+    const late = (): never => reject('index-not-reached', `This node is at index ${this.appliedIndex}.`);
     const isForeign = await beforeDeadline(deadline, this.isAheadOfAll(index), late);
-    if (isForeign) refuse(`${index} was given by another cluster: this one stands at ${this.appliedIndex}`);
+    if (isForeign) refuse(`${index} was issued by another cluster: this cluster is at index ${this.appliedIndex}`);
   }
 
-  /** Waits until PostgreSQL shows everything up to the index (by default: up to where the state stands now). */
+  /** Waits until PostgreSQL contains all changes up to the index, which defaults to the applied index. */
   async waitForFlush(deadline: Deadline, index = this.appliedIndex): Promise<void> {
     await beforeDeadline(deadline, this.node.waitForFlush(index), () =>
-      reject('not-ready', { detail: 'The database of this node is behind or away.', retryAfterSeconds: 1 }),
+      reject('not-ready', { detail: "This node's database is lagging or unavailable.", retryAfterSeconds: 1 }),
     );
   }
 
-  /**
-   * Returns the result of this request's command if it was applied before. Throws `Rejected` if it was rejected then.
-   */
+  /** Returns the result of this request's command if it was already applied. Throws `Rejected` if it was rejected. */
   findRepeated<Result extends CommandResult>(context: RequestIdentity): Executed<Result> | undefined {
     const kept = this.keptOutcome(context);
     return kept && toExecuted<Result>(kept.index, kept.outcome, true);
   }
 
-  /** Returns the stored outcome of this request's command, if it was applied before. */
+  /** Returns the stored outcome of this request's command, if it was already applied. */
   keptOutcome({ commandId, fingerprint, isOfThisRequest }: RequestIdentity): KeptOutcome | undefined {
     const kept = this.node.machine.window.find(commandId);
     if (kept && kept.fingerprint !== fingerprint && !isOfThisRequest?.(kept.fingerprint))
@@ -143,12 +137,12 @@ export class ConsensusService {
     return kept;
   }
 
-  /** Rejects `cluster-upgrading` as long as a member of the cluster does not know the command. */
+  /** Rejects with `cluster-upgrading` until every member of the cluster supports the command. */
   requireUnderstood(command: Succeeding): void {
     if (this.state.clusterVersion < understoodSince(command)) reject('cluster-upgrading', { retryAfterSeconds: 5 });
   }
 
-  /** Returns the outcome that the command would have in the current state. Proposes and changes nothing. */
+  /** Returns the outcome that the command would have in the current state, without proposing or changing anything. */
   dryRun<Payload extends object, Result extends CommandResult>(
     { type, version }: CommandDefinition<Payload, Result>,
     payload: Payload,
@@ -160,8 +154,8 @@ export class ConsensusService {
   }
 
   /**
-   * Proposes the command for the request. Resolves when a majority has stored it and this node has applied it. Throws
-   * `Rejected` if `apply` rejected it, or if it could not be proposed.
+   * Proposes a command for a request. Resolves once a quorum has stored it and this node has applied it. Throws
+   * `Rejected` if `apply` rejected it or it could not be proposed.
    */
   async execute<Payload extends object, Result extends CommandResult>(
     command: CommandDefinition<Payload, Result>,
@@ -171,7 +165,7 @@ export class ConsensusService {
     const repeated = this.findRepeated<Result>(context);
     if (repeated) return repeated;
     const { commandId: id, actorId: actor, token, requestId, trace, plainHash } = context;
-    // Members of an older release recognise a repeated request by nothing else.
+    // Nodes on an older release can recognize a retried request only by its plain hash.
     const fingerprint =
       this.state.clusterVersion < markedSince ? (plainHash ?? context.fingerprint) : context.fingerprint;
     const envelope: Envelope = {
@@ -189,7 +183,7 @@ export class ConsensusService {
         this.#propose<Result>({ ...envelope, trace: tracing()?.traceparent() ?? trace }, context.deadline),
       );
     } catch (error) {
-      // Another node may have proposed the same request with a fingerprint of another kind.
+      // Another node may have proposed the same request with a different kind of fingerprint.
       if (!(error instanceof Rejected && error.code === 'idempotency-mismatch')) throw error;
       const known = this.findRepeated<Result>(context);
       if (!known) throw error;
@@ -197,7 +191,7 @@ export class ConsensusService {
     }
   }
 
-  /** The same for a command of the node itself. */
+  /** Like `execute`, for a system command. */
   async executeAsSystem<Payload extends object, Result extends CommandResult>(
     command: CommandDefinition<Payload, Result>,
     payload: Payload,
@@ -218,13 +212,14 @@ export class ConsensusService {
   async #propose<Result extends CommandResult>(envelope: Envelope, deadline: Deadline): Promise<Executed<Result>> {
     if (deadline.isOver) reject('timeout');
     if (this.node.persister.isBlocked) {
-      const detail = "This node's database is away, and no more may wait for it.";
+      const detail = "This node's database is unavailable, and its write buffer is full.";
       reject('overloaded', { detail, retryAfterSeconds: 1 });
     }
     requireStorable(envelope);
-    // An exception in `apply` would halt every node. The dry run makes it fail only this request.
+    // An exception in `apply` would halt every node. With a dry run first, it fails only this request.
     const refusal = this.node.persister.refusal(this.node.machine.dryRun(envelope, this.now).changes);
-    if (refusal !== undefined) throw new Error(`a command would write what the database cannot hold: ${refusal}`);
+    if (refusal !== undefined)
+      throw new Error(`the command would write a value that the database cannot store: ${refusal}`);
     const encoded = encode(envelope);
     deadline.markProposed();
     const data = encoded instanceof Uint8Array ? encoded : await encoded;
@@ -237,9 +232,9 @@ export class ConsensusService {
   }
 
   /**
-   * After a snapshot was installed, the log cannot report the outcome, but the state contains it. With an
-   * Idempotency-Key, the entry may be that of an earlier request. So the command counts as repeated, because this node
-   * does not have a secret that only the first answer contains.
+   * Recovers the outcome from the state when the entry arrived in a snapshot, so the log cannot report it. With an
+   * Idempotency-Key, the entry may belong to an earlier request. The command then counts as repeated, because this node
+   * lacks any secret that only the first response contains.
    */
   #findInstalled(
     { id, fingerprint }: Envelope,
@@ -252,7 +247,7 @@ export class ConsensusService {
 }
 
 const systemTimeoutMs = 10_000;
-/** Longer commands are encoded in their own turn of the event loop, and proposed in another. */
+/** A command of at least this length is encoded in one event loop turn and proposed in another. */
 const longText = 512 * 1024;
 
 function encode(envelope: Envelope): Uint8Array | Promise<Uint8Array> {
@@ -277,7 +272,7 @@ function toExecuted<Result extends CommandResult>(
   return { index, result: outcome.result as Result, repeated };
 }
 
-/** Converts errors of the log to problems of the API. */
+/** Converts log errors to API problems. */
 async function translateErrors<T>(promise: Promise<T>): Promise<T> {
   try {
     return await promise;
@@ -289,7 +284,7 @@ async function translateErrors<T>(promise: Promise<T>): Promise<T> {
       case 'outcome-unknown':
         return reject(error.code, { detail: error.message, retryAfterSeconds: 1 });
       case 'stopped':
-        return reject('not-ready', { detail: 'The node is stopping.', retryAfterSeconds: 1 });
+        return reject('not-ready', { detail: 'The node is shutting down.', retryAfterSeconds: 1 });
       case 'too-large':
         return reject('payload-too-large', error.message);
       case 'refused':

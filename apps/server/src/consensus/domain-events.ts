@@ -4,8 +4,8 @@ import type { DomainEvent, EventDefinition, Published } from './domain-event';
 type Listener = (event: Published) => void;
 
 /**
- * Sends the events of every applied command, in log order, after the state contains them. Listeners run synchronously
- * and must not throw: an exception stops the node, as in an applier.
+ * Publishes the events of every applied command in log order, after the state has been updated. Listeners run
+ * synchronously and must not throw: as in `apply`, an exception halts the node.
  */
 @Injectable()
 export class DomainEvents {
@@ -26,7 +26,7 @@ export class DomainEvents {
     for (const event of events) for (const listener of this.#listeners.get(event.type) ?? []) listener(event);
   }
 
-  /** Calls the listener when the state was loaded or replaced as a whole, without events for its changes. */
+  /** Calls the listener when the whole state is loaded or replaced, which emits no events for individual changes. */
   onReplaced(listener: (appliedIndex: number) => void): void {
     this.#onReplaced.push(listener);
   }

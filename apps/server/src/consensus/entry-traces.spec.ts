@@ -15,18 +15,18 @@ const envelope = (trace: string | null, requestId = 'request', payload: object =
     payload,
   });
 
-describe('the trace of an entry', () => {
-  it('is the sampled one of its envelope', () => {
+describe('sampledTraceOf', () => {
+  it("returns the envelope's traceparent if it is sampled", () => {
     expect(sampledTraceOf(envelope(sampled))).toBe(sampled);
   });
 
   it.each([
     ['no entry', null],
     ['no trace', envelope(null)],
-    ['one that is not sampled', envelope(sampled.replace(/1$/, '0'))],
-    ['another in the payload', envelope(null, 'request', { trace: sampled })],
-    ['a request id that looks like one', envelope(null, `","trace":"${sampled}"`)],
-  ])('is none with %s', (_, data) => {
+    ['a trace that is not sampled', envelope(sampled.replace(/1$/, '0'))],
+    ['a trace only in the payload', envelope(null, 'request', { trace: sampled })],
+    ['a request ID that looks like a trace', envelope(null, `","trace":"${sampled}"`)],
+  ])('returns undefined for %s', (_, data) => {
     expect(sampledTraceOf(data)).toBeUndefined();
   });
 });

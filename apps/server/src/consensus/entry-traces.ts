@@ -5,7 +5,7 @@ import type { WrittenBatch } from './persister/options';
 type TracedEntry = Pick<CommittedEntry, 'index' | 'data'>;
 
 /**
- * Beyond this, there are entries whose end was never seen: after a change of leader, or while a database is unavailable.
+ * Bounds the tracked entries, because some never complete: after a leader change, or while a database is unavailable.
  */
 const mostKept = 1_000;
 
@@ -15,8 +15,8 @@ const quote = 0x22;
 const one = 0x31;
 
 /**
- * The traceparent in the envelope, if it is sampled. An envelope has a fixed order with the payload last, and no string
- * before it can contain an unescaped quote. So the first match is the right one, without parsing.
+ * Returns the envelope's traceparent if it is sampled, without parsing the JSON. The first match is always correct:
+ * fields have a fixed order with the payload last, and no earlier string can contain an unescaped quote.
  */
 export function sampledTraceOf(data: Uint8Array | null): string | undefined {
   if (data === null) return undefined;
@@ -24,14 +24,14 @@ export function sampledTraceOf(data: Uint8Array | null): string | undefined {
   const start = bytes.indexOf(marker);
   const from = start + marker.length + 1;
   const end = from + traceparentLength;
-  // A sampled one ends in 01, because no other flag is in use.
+  // A sampled traceparent ends in 01, because no other flag is in use.
   if (start < 0 || bytes[from - 1] !== quote || bytes[end - 1] !== one || bytes[end] !== quote) return undefined;
   return bytes.toString('latin1', from, end);
 }
 
 /**
- * Creates the spans of log entries: each node adds those of its own disk, state and database, below the span that proposed
- * the entry.
+ * Records spans for log entries. Each node adds spans for its own disk write, apply and database write, as children of
+ * the span that proposed the entry.
  */
 export class EntryTraces {
   readonly #writing = new Map<number, number>();
@@ -53,8 +53,7 @@ export class EntryTraces {
   }
 
   /**
-   * `leads`: only a leader replicates entries, so only it records the time from its own write until a majority had
-   * them.
+   * Only the leader (`leads`) records a `replicate` span, which runs from its own write until a quorum has the entry.
    */
   applying<T>(entries: readonly CommittedEntry[], leads: () => boolean, apply: () => T): T {
     const tracer = tracing();

@@ -3,7 +3,7 @@ import { largestText } from '../common/settings/env';
 import { canonicalText } from '@config-guardian/values';
 import { encodeEnvelope } from './envelope';
 
-it('a command with the largest content fits the log, however much of it is escaped', () => {
+it('a command with the maximum content size fits in a log entry, even if every character is escaped', () => {
   const content = canonicalText('"'.repeat(largestText / 2 - 1));
   expect(Buffer.byteLength(content)).toBe(largestText);
   const names = { id: 'x'.repeat(43), fingerprint: 'x'.repeat(43), actor: 'x'.repeat(36), requestId: 'x'.repeat(128) };

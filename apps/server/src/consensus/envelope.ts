@@ -1,24 +1,24 @@
-/** A command on its way through the log. Encoded once, by whoever proposes it, and never again. */
+/** A command and its metadata, as stored in the log. The proposer encodes it once, and it is never re-encoded. */
 export interface Envelope<Payload extends object = object> {
-  /** The identity for exactly-once: random, or derived from actor and Idempotency-Key. */
+  /** The ID used for exactly-once execution: random, or derived from the actor and the Idempotency-Key. */
   readonly id: string;
   readonly type: string;
   readonly version: number;
-  /** The user who asked; null for the node itself and for requests whose payload is the credential. */
+  /** The requesting user. Null for system commands and for requests whose payload is the credential. */
   readonly actor: string | null;
-  /** The token for programs with which that user's program asked. Without one there is no such member. */
+  /** The ID of the API token used for the request. Omitted if there was none. */
   readonly token?: string;
   readonly requestId: string;
-  /** W3C traceparent of the request, or null. */
+  /** The request's W3C traceparent, or null. */
   readonly trace: string | null;
-  /** Hash of method, path and body: the same id with another fingerprint is another request. */
+  /** A hash of the method, path and body. The same ID with a different fingerprint is a different request. */
   readonly fingerprint: string;
-  /** The applied index of the proposer. A command from before the exactly-once window is refused. */
+  /** The proposer's applied index. A command older than the exactly-once window is rejected. */
   readonly birthIndex: number;
   readonly payload: Payload;
 }
 
-/** JSON with the members in a fixed order; the log has it in UTF-8. */
+/** Serializes an envelope as JSON with a fixed field order. The log stores it as UTF-8. */
 export function writeEnvelope(envelope: Envelope): string {
   const { id, type, version, actor, token, requestId, trace, fingerprint, birthIndex, payload } = envelope;
   return JSON.stringify({ id, type, version, actor, token, requestId, trace, fingerprint, birthIndex, payload });

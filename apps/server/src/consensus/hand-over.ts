@@ -2,8 +2,8 @@ import type { ReplicatedLog } from '@config-guardian/raft-node';
 import { LogError } from '@config-guardian/raft-node';
 
 /**
- * Lets another voter lead: the named one, or with null the one that is furthest ahead. Returns false and logs a warning
- * if nobody took over in time; then this node remains leader.
+ * Transfers leadership to the specified voter, or to the most up-to-date one if `to` is null. If no voter takes over in
+ * time, logs a warning and returns false, and this node stays leader.
  */
 export async function handOverLeadership(
   log: Pick<ReplicatedLog<unknown>, 'transferLeadership'>,
@@ -15,7 +15,7 @@ export async function handOverLeadership(
     return true;
   } catch (error) {
     if (!(error instanceof LogError)) throw error;
-    logger.warn(`leadership was not handed over: ${error.message}`);
+    logger.warn(`leadership transfer failed: ${error.message}`);
     return false;
   }
 }

@@ -1,15 +1,15 @@
 /** State hashes by index. */
 export type CheckpointHashes = ReadonlyMap<number, string>;
 
-/** Every node records its hash at multiples of this index, and keeps the latest ones. */
+/** Every node records its hash at each index that is a multiple of this, and keeps the most recent hashes. */
 const everyEntries = 64;
 const kept = 64;
 
-/** The state hashes of this node at the indexes that all nodes record. */
+/** This node's state hashes at the checkpoint indexes that all nodes share. */
 export class HashCheckpoints {
   readonly #hashes = new Map<number, string>();
 
-  /** Call this after each applied entry. The hash is computed only at the recorded indexes. */
+  /** Call this after each applied entry. The hash is computed only at checkpoint indexes. */
   record(index: number, hash: () => string): void {
     if (index % everyEntries !== 0) return;
     this.#hashes.set(index, hash());
@@ -22,7 +22,7 @@ export class HashCheckpoints {
     return this.#hashes;
   }
 
-  /** The state was replaced, so the old hashes are meaningless. */
+  /** Discards all hashes. Call this when the state is replaced. */
   forget(): void {
     this.#hashes.clear();
   }

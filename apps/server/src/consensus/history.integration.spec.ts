@@ -21,7 +21,7 @@ describe('History', () => {
     node = await PersistedNode.boot(dataSource);
     for (const n of [1, 2, 3]) node.change({ put: [['projects', aProjectRow(`project-${n}`)]] });
     await node.flush();
-    // The node has not noticed the crash yet, so it reports everything that was flushed once.
+    // Simulates a node that has not noticed a database crash and still reports everything as flushed.
     const consensus = { waitForFlush: () => Promise.resolve() } as unknown as ConsensusService;
     history = new History(consensus, { dataSource } as unknown as NodeDatabase);
   });
@@ -36,7 +36,7 @@ describe('History', () => {
   const recordsAt = (index: number, milliseconds = 10_000) =>
     history.at(index, Deadline.after(milliseconds), (transaction) => transaction.count(AuditRecordEntity));
 
-  it('waits until the transaction itself sees the index, and keeps no connection from others meanwhile', async () => {
+  it('waits until the transaction sees the index, without holding a connection', async () => {
     await standAt(2);
     const records = recordsAt(3);
     expect(await recordsAt(2)).toBe(3);
@@ -44,14 +44,14 @@ describe('History', () => {
     expect(await records).toBe(3);
   });
 
-  it('is not ready at the deadline', async () => {
+  it('rejects with not-ready at the deadline', async () => {
     await standAt(2);
     const outcome = { code: 'not-ready', detail: { retryAfterSeconds: 1 } };
     await expect(recordsAt(3, 60)).rejects.toMatchObject(outcome);
     await standAt(3);
   });
 
-  it('shows all queries the same rows, writes nothing, and ends its transaction whatever happens', async () => {
+  it('runs all queries in one read-only snapshot and always ends the transaction', async () => {
     const other = await openedDataSource(database.url);
     const counts = await history.at(3, Deadline.after(10_000), async (transaction) => {
       const before = await transaction.count(AuditRecordEntity);
@@ -67,7 +67,7 @@ describe('History', () => {
     expect(await recordsAt(3)).toBe(2);
   });
 
-  it('reads a page in the order of its index, though PostgreSQL has not counted the rows yet', async () => {
+  it('reads a page with an index scan even before PostgreSQL has table statistics', async () => {
     await dataSource.query(`INSERT INTO config_revisions
         (project_id, key, version, operation, content, schema_id, schema_version, mod_index, created_at)
       SELECT 'project-1', 'config-' || n % 200, n, 'update', repeat('x', 400), 'schema', 1, n, now()

@@ -8,14 +8,15 @@ import { NodeDatabase } from '../database/node-database';
 import { withSettings } from '../database/session-settings';
 import { ConsensusService } from './consensus.service';
 
-/** The pause between attempts. After a crash of the server, the persister soon writes the lost rows again. */
+/** The delay between attempts. After a PostgreSQL crash, the persister soon rewrites the lost rows. */
 const pauseMs = 25;
 
 type Query<T> = (transaction: EntityManager) => Promise<T>;
 
 /**
- * One message, so that opening the transaction costs one round trip. Sorting is off because every page of history has
- * an index in its order. With outdated statistics, PostgreSQL would read and sort the whole table instead.
+ * Sent as one message, so that opening the transaction costs one round trip. Sorting is disabled because every history
+ * query has an index in the right order. With outdated statistics, PostgreSQL would otherwise scan and sort the whole
+ * table.
  */
 const beginAndAskIndex = `BEGIN ISOLATION LEVEL REPEATABLE READ, READ ONLY;
   SET LOCAL enable_sort = off;
@@ -30,38 +31,38 @@ export class History {
   ) {}
 
   /**
-   * Queries PostgreSQL in one transaction that sees everything up to the index. Waiting for the flush is not enough: a
-   * server that crashes loses its newest commits, and the pool may reconnect before this node knows of the crash.
+   * Runs a query in one transaction that sees all changes up to the index. Waiting for the flush is not enough:
+   * PostgreSQL loses its latest commits if it crashes, and the pool may reconnect before this node notices.
    */
   async at<T>(index: number, deadline: Deadline, query: Query<T>): Promise<T> {
     for (;;) {
       await this.consensus.waitForFlush(deadline, index);
       const found = await this.#readAt(index, query);
-      if (found) return found.answer;
+      if (found) return found.result;
       if (deadline.remainingMs <= pauseMs)
-        reject('not-ready', { detail: 'The database of this node is catching up.', retryAfterSeconds: 1 });
+        reject('not-ready', { detail: "This node's database is catching up.", retryAfterSeconds: 1 });
       await delay(pauseMs);
     }
   }
 
   /**
-   * Returns undefined if the transaction does not see the index yet. Then the answer of the query must not be used. The
-   * query is sent before the transaction has answered, which saves a round trip.
+   * Returns undefined if the transaction does not see the index yet, in which case the query's result is discarded. The
+   * query is pipelined behind BEGIN to save a round trip.
    */
-  async #readAt<T>(index: number, query: Query<T>): Promise<{ readonly answer: T } | undefined> {
+  async #readAt<T>(index: number, query: Query<T>): Promise<{ readonly result: T } | undefined> {
     const runner = this.database.dataSource.createQueryRunner();
     const client = (await runner.connect()) as PoolClient;
     const begun = client.query(withSettings(client, beginAndAskIndex));
     const asked = query(runner.manager);
-    // Nothing was written. A connection that fails here is lost, and the pool drops it.
+    // Nothing was written, so roll back. If that fails, the connection is broken and the pool discards it.
     const over = async (): Promise<void> => {
       await client.query('ROLLBACK').catch(() => undefined);
       await runner.release();
     };
     void Promise.allSettled([begun, asked]).then(over);
-    // The driver's types do not know that several statements have several results.
+    // The driver's types do not reflect that a multi-statement query returns one result per statement.
     const meta = ((await begun) as unknown as QueryResult<{ applied_index: string }>[]).at(-1);
     const appliedIndex = Number(meta?.rows[0]?.applied_index ?? 0);
-    return appliedIndex < index ? undefined : { answer: await asked };
+    return appliedIndex < index ? undefined : { result: await asked };
   }
 }

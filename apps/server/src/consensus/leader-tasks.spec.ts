@@ -4,7 +4,7 @@ import { LeaderTasks } from './leader-tasks';
 const never = (): Promise<void> => new Promise(() => undefined);
 const leads = (): boolean => true;
 
-describe('the tasks of the leader', () => {
+describe('LeaderTasks', () => {
   const warn = jest.fn();
   let performed: number;
   let tasks: LeaderTasks;
@@ -18,7 +18,7 @@ describe('the tasks of the leader', () => {
   });
   afterEach(() => jest.useRealTimers());
 
-  it('wait for the confirmation of the state, and are done again and again', async () => {
+  it('confirms the state before each round and runs tasks repeatedly', async () => {
     let confirmations = 0;
     await tasks.start(leads, () => Promise.resolve((confirmations += 1)));
     expect([confirmations, performed]).toEqual([1, 1]);
@@ -27,7 +27,7 @@ describe('the tasks of the leader', () => {
     await tasks.stop();
   });
 
-  it('give a confirmation up that does not come, and are done when a later one does', async () => {
+  it('times out a confirmation that hangs and runs tasks after a later one succeeds', async () => {
     const confirm = jest.fn(never);
     void tasks.start(leads, confirm);
     await jest.advanceTimersByTimeAsync(10_000);
@@ -39,15 +39,15 @@ describe('the tasks of the leader', () => {
     await tasks.stop();
   });
 
-  it('end although a confirmation never comes', async () => {
+  it('stops even if a confirmation hangs', async () => {
     void tasks.start(leads, never);
     await jest.advanceTimersByTimeAsync(100);
-    // The clock does not move, so this proves that stopping waits for nothing.
+    // The fake clock does not advance, so this proves that stop() does not wait.
     await tasks.stop();
     expect(performed).toBe(0);
   });
 
-  it('end although a task does not', async () => {
+  it('stops even if a task hangs', async () => {
     tasks.register({ name: 'hang', perform: never });
     void tasks.start(leads, () => Promise.resolve());
     await jest.advanceTimersByTimeAsync(100);

@@ -1,22 +1,25 @@
 import { Injectable } from '@nestjs/common';
 import { PinoLogger } from 'nestjs-pino';
 
-/** Something the leader does for the whole cluster by proposing commands: expiry, purging, the first administrator. */
+/**
+ * Background work that the leader does for the cluster by proposing commands, such as expiry, purging or creating the
+ * first administrator.
+ */
 export interface LeaderTask {
   readonly name: string;
-  /** Called repeatedly while this node leads. Proposes only if there is something to do. */
+  /** Called repeatedly while this node is the leader. Must propose only if there is work to do. */
   perform(): Promise<void>;
 }
 
 const intervalMs = 500;
 /**
- * The limit for a confirmation. A state that is not confirmed by then does not follow the log at the moment, for
- * example because its database is away.
+ * A state that is not confirmed within this time is not keeping up with the log, for example because its database is
+ * unavailable.
  */
 const confirmMs = 5_000;
 /**
- * The limit for a running task when the node stops. The task may be waiting for the log, which is closed only after the
- * tasks, and ends it then.
+ * How long shutdown waits for a running task. The task may be blocked on the log, which is closed only after the tasks
+ * stop, and closing it unblocks the task.
  */
 const stopMs = 1_000;
 
@@ -29,7 +32,7 @@ export class LeaderTasks {
   #isStopped = true;
   #isLeader: () => boolean = () => false;
   #confirm: () => Promise<unknown> = () => Promise.resolve();
-  /** Ends the wait for a confirmation. */
+  /** Cancels the wait for a confirmation. */
   #giveUp: () => void = () => undefined;
 
   constructor(private readonly logger: PinoLogger) {}
@@ -39,8 +42,8 @@ export class LeaderTasks {
   }
 
   /**
-   * Waits for the first round. `confirm` resolves when the state includes the decisions of earlier leaders: without it,
-   * a new leader would repeat what they did.
+   * Resolves after the first round. `confirm` must resolve once the state includes everything that earlier leaders
+   * committed, or a new leader would repeat their work.
    */
   async start(isLeader: () => boolean, confirm: () => Promise<unknown>): Promise<void> {
     this.#isLeader = isLeader;
@@ -50,7 +53,7 @@ export class LeaderTasks {
     await this.#round;
   }
 
-  /** Starts a round now, because there may be something to do. */
+  /** Starts a round immediately, because there may be work to do. */
   wake(): void {
     this.#isWanted = true;
     if (this.#isStopped || this.#round) return;
@@ -63,7 +66,7 @@ export class LeaderTasks {
     });
   }
 
-  /** Starts no further task, and does not wait for one that hangs. */
+  /** Prevents further tasks from starting. Does not wait for a task that hangs. */
   async stop(): Promise<void> {
     this.#isStopped = true;
     clearTimeout(this.#timer);
@@ -80,16 +83,16 @@ export class LeaderTasks {
   }
 
   async #perform(): Promise<void> {
-    // Without the confirmation, it is no longer the leader, cannot prove that it is, or does not know yet what was
-    // decided.
+    // If the confirmation fails, this node has lost leadership, cannot prove that it has it, or has not yet applied all
+    // committed entries.
     if (!this.#isLeader() || !(await this.#isConfirmed())) return;
     for (const task of this.#tasks) {
       if (!this.#isLeader() || this.#isStopped) return;
       try {
         await task.perform();
       } catch (error) {
-        // The next round tries again; meanwhile nothing is half done, because a task is one command at a time.
-        this.logger.warn({ err: error, task: task.name }, 'a task of the leader did not succeed');
+        // The next round retries. Nothing is left half done, because a task proposes one command at a time.
+        this.logger.warn({ err: error, task: task.name }, 'leader task failed');
       }
     }
   }

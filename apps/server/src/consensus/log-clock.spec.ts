@@ -3,7 +3,7 @@ import { LogClock } from './log-clock';
 
 const minute = 60_000;
 
-describe('the clock of the log', () => {
+describe('LogClock', () => {
   const warned: number[] = [];
   let clock: LogClock;
   beforeEach(() => {
@@ -13,7 +13,7 @@ describe('the clock of the log', () => {
   });
   afterEach(() => jest.useRealTimers());
 
-  it('is not ahead of one that is as late, or later', () => {
+  it('reports no lead when log time is not ahead of the system clock', () => {
     expect(clock.aheadMs).toBe(0);
     clock.follow(Date.now() - 5_000);
     expect(clock.aheadMs).toBe(0);
@@ -21,7 +21,7 @@ describe('the clock of the log', () => {
     expect([clock.aheadMs, warned]).toEqual([1_500, []]);
   });
 
-  it('is told of when it is ahead, now and then, and less as time goes on', () => {
+  it('warns periodically while ahead, and gradually converges with the system clock', () => {
     clock.follow(Date.now() + 20 * minute);
     jest.advanceTimersByTime(minute);
     clock.follow(clock.now);
@@ -33,7 +33,7 @@ describe('the clock of the log', () => {
     expect([clock.aheadMs, clock.now]).toEqual([0, Date.now()]);
   });
 
-  it('takes a jump ahead by days only when it lasts, and one that is corrected never', () => {
+  it('accepts a jump of days only if it persists, and ignores one that is corrected', () => {
     const began = Date.now();
     const jumped = began + 2 * 24 * 60 * minute;
     jest.setSystemTime(jumped);
@@ -47,12 +47,13 @@ describe('the clock of the log', () => {
     expect(clock.now).toBe(began + minute + 30_000);
     jest.advanceTimersByTime(minute);
     expect(clock.now).toBe(jumped + minute);
-    // An hour is what somebody corrects by hand, or the end of summer time where clocks show local time.
+    // A jump of up to an hour is accepted immediately: it is typical of a manual correction or a daylight saving
+    // change.
     jest.setSystemTime(Date.now() + 59 * minute);
     expect(clock.now).toBe(Date.now());
   });
 
-  it('takes the time at which a suspended machine wakes', () => {
+  it('accepts the new time when a suspended machine resumes', () => {
     const [began, up] = [Date.now(), os.uptime()];
     const asleep = 9 * 60 * minute;
     const uptime = jest.spyOn(os, 'uptime').mockReturnValue(up + asleep / 1_000);
@@ -61,7 +62,7 @@ describe('the clock of the log', () => {
     uptime.mockRestore();
   });
 
-  it('goes on while it is ahead, even where a leader has it stand still, and when this clock is set back', () => {
+  it("keeps advancing while ahead, even if the leader's timestamps stall or the system clock is set back", () => {
     const ahead = Date.now() + 60 * minute;
     clock.follow(ahead);
     jest.advanceTimersByTime(10_000);

@@ -1,38 +1,43 @@
 import { uptime } from 'node:os';
 
-/** Clocks that are synchronised by NTP differ by much less. */
+/** Clocks synchronized by NTP differ by much less than this. */
 const toleratedMs = 2_000;
 const toldEveryMs = 600_000;
-/** The speed of the log's time while it is ahead of the clock. An advance of one minute is gone after ten. */
+/**
+ * The rate at which log time advances while it is ahead of the system clock. A one-minute lead is gone after ten
+ * minutes.
+ */
 const slowed = 0.9;
-/** A clock that jumps ahead by more than this is believed only when that has lasted for a minute. */
+/** A forward clock jump larger than this is accepted only after it has persisted for a minute. */
 const largestJumpMs = 3_600_000;
 const lastingMs = 60_000;
 
-/** How long this machine has been suspended, which Linux counts into its uptime alone. Elsewhere the steady clock goes on. */
+/**
+ * How long this machine has been suspended. Linux counts that time in its uptime but not in the monotonic clock. On
+ * other platforms the monotonic clock keeps running.
+ */
 const suspendedMs = (): number => (process.platform === 'linux' ? uptime() * 1_000 - performance.now() : 0);
 
 /**
- * The time of the log and this machine's clock. A leader stamps entries with its own clock, and this time never goes
- * back. If the clock of one leader is ahead, the whole cluster follows, and keys and sessions end too early. From then
- * on time runs a little slower until the clocks have caught up. If it stood still, a key with five seconds left would
- * stay valid until then.
- *
- * What ends with time, such as the day in which deleted things come back, does not return when a clock is corrected. So a
- * clock that is days ahead for seconds never reaches the log, unless the node starts with it.
+ * Derives log time from this machine's clock. The leader timestamps entries with its own clock, and log time never goes
+ * backward. If one leader's clock is ahead, the whole cluster follows it, and keys and sessions expire early. Log time
+ * then runs slightly slower until the clocks catch up. If it stood still instead, a key with five seconds left would
+ * stay valid the whole time.
+ * Expiry cannot be undone by correcting a clock (the one-day restore window is an example). So a clock that jumps days
+ * ahead for a few seconds never affects the log, unless the node starts with that clock.
  */
 export class LogClock {
   #newest = { at: 0, seenAtMs: 0 };
   #toldAt = -Infinity;
-  /** The time of the epoch by the steady clock, as far as this machine's clock is believed. */
+  /** The accepted offset between the wall clock and the monotonic clock. */
   #epoch = Date.now() - performance.now();
   #suspendedMs = suspendedMs();
-  /** Since when the clock shows a later time than that. */
+  /** The monotonic time at which a jump that has not been accepted yet was first seen. */
   #jumpedAt: number | undefined;
 
   constructor(private readonly warn: (aheadMs: number) => void) {}
 
-  /** `at` is the time stamp of an applied entry, in milliseconds since the epoch. */
+  /** `at` is the timestamp of an applied entry, in milliseconds since the epoch. */
   follow(at: number): void {
     if (at >= this.#slowed) this.#newest = { at, seenAtMs: performance.now() };
     const { aheadMs } = this;
@@ -41,12 +46,12 @@ export class LogClock {
     this.warn(aheadMs);
   }
 
-  /** The time stamp of a new entry, in milliseconds since the epoch. */
+  /** The timestamp for a new entry, in milliseconds since the epoch. */
   get now(): number {
     return Math.max(this.#believed, Math.floor(this.#slowed));
   }
 
-  /** How far the log's time is ahead of this machine's clock; 0 if it is not. */
+  /** How far log time is ahead of this machine's clock, or 0 if it is not ahead. */
   get aheadMs(): number {
     return Math.max(0, this.now - Date.now());
   }
@@ -64,7 +69,7 @@ export class LogClock {
     return clock;
   }
 
-  /** Takes longer than all else here, so it is asked only after a jump. */
+  /** Reading the uptime is comparatively slow, so this is called only after a jump. */
   #hasSleptFor(ms: number): boolean {
     const suspended = suspendedMs();
     const hasSlept = suspended - this.#suspendedMs > ms;

@@ -7,33 +7,33 @@ import type { NodeState } from './node-state';
 import type { SharedState } from './shared/shared-state';
 import type { Applied } from './state-machine';
 
-/** What a log and its state share with the rest of the node. */
+/** The parts of a node that its log and state need. */
 export interface NodeParts {
-  /** An index that this process has shown to clients. */
+  /** The highest index that this process has exposed to clients. */
   readonly shownIndex: number;
   readonly clock: LogClock;
   readonly hashCheckpoints: HashCheckpoints;
   readonly observed: NodeObservation;
   /** Called when a snapshot has replaced the state. */
   readonly onReplaced: (appliedIndex: number) => void;
-  /** Called when the log does not continue what this node has applied, and has to be opened again. */
+  /** Called when the log no longer continues from this node's applied index and must be reopened. */
   readonly onBehind: (reason: string) => void;
 }
 
-/** The log of this node, not started yet, and the state that its database contains. */
+/** This node's log, not yet started, and the state loaded from its database. */
 export interface OpenedNode {
   readonly log: ReplicatedLog<Applied> & { readonly identity: LogIdentity };
   readonly state: NodeState | SharedState;
-  /** Call this when the log has started. */
+  /** Call this once the log has started. */
   readonly onStarted: () => void;
 }
 
-/** Where the log is kept: on the disks of the nodes, or in a database that they share. */
+/** Where the log is stored: on each node's disk, or in a shared database. */
 export interface LogEngine {
   open(dataSource: DataSource, parts: NodeParts, signal: AbortSignal): Promise<OpenedNode>;
   /**
-   * Replaces log and tables together. Nothing of this node may use them meanwhile. `install` replaces the tables.
-   * `lastIndex` is where the log ended when the caller decided to replace it.
+   * Replaces the log and the tables together. Nothing on this node may use them in the meantime. `install` replaces the
+   * tables. `lastIndex` is the log's last index at the time the caller decided to replace it.
    */
   replace<Result>(
     dataSource: DataSource,

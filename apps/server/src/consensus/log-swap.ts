@@ -7,16 +7,16 @@ import { DatabaseSession } from '../database/database-session';
 import type { NodeIdentity } from './persister/meta';
 import { readMeta } from './stored-rows';
 
-/** The place of a new log until the database belongs to it. */
+/** The staging directory that holds a new log until the database has been switched to it. */
 const nextTo = (logDirectory: string): string => `${logDirectory}.next`;
 
 export type SettledSwap = 'none' | 'finished' | 'undone';
 
 /**
- * Replaces log and database together. First the new log is written. Then `changeDatabase` changes the database in one
- * transaction with a synchronous commit. Then the logs change places. If this is interrupted, the database says which
- * log belongs to this node, and `settleLogSwap` acts on that. The old log is kept beside the new one. The caller has
- * locked the directory of both, and the old log is not open.
+ * Replaces the log and the database together, in three steps: write the new log, let `changeDatabase` change the
+ * database in one synchronously committed transaction, then swap the log directories. After an interruption, the
+ * database identifies the valid log and `recoverLogSwap` acts on that. The old log is kept alongside the new one. The
+ * caller must hold the lock on their parent directory, and the old log must be closed.
  */
 export async function swapLog<Result>(
   logDirectory: string,
@@ -32,8 +32,8 @@ export async function swapLog<Result>(
 }
 
 /**
- * Call this before the log is opened. Completes or reverts an interrupted swap, depending on which log the database
- * belongs to.
+ * Completes or reverts an interrupted swap, depending on which log the database belongs to. Call this before opening
+ * the log.
  */
 export async function settleLogSwap(
   logDirectory: string,
@@ -49,7 +49,7 @@ export async function settleLogSwap(
   }
 }
 
-/** The same for a caller that has already locked the directory. */
+/** Like `recoverLogSwap`, for a caller that already holds the directory lock. */
 export async function settleHeld(
   logDirectory: string,
   dataSource: DataSource,
@@ -63,14 +63,14 @@ export async function settleHeld(
     return 'finished';
   }
   if (owner && (await isOf(logDirectory, owner, fileSystem))) removeNext(logDirectory, fileSystem);
-  // The empty database may be the wrong one, so what could be the only log is kept.
+  // The empty database may be the wrong one, so keep the staged log: it could be the only copy.
   else if (!owner) moveAside(logDirectory, next, 'unused', fileSystem);
-  // The database belongs to neither log. Opening it will fail, and both logs stay as they are.
+  // The database belongs to neither log. Leave both untouched; opening the database will fail.
   else return 'none';
   return 'undone';
 }
 
-/** The owner of the database. Waits for a transaction of a killed process that may still commit. */
+/** Returns the database's owner. First waits for any transaction from a killed process that may still commit. */
 async function ownerOf(dataSource: DataSource): Promise<NodeIdentity | undefined> {
   const session = await DatabaseSession.open(dataSource, 'config-guardian boot');
   try {
@@ -81,7 +81,10 @@ async function ownerOf(dataSource: DataSource): Promise<NodeIdentity | undefined
   }
 }
 
-/** An incomplete new log cannot be read. Its database was not changed yet, because that comes later. */
+/**
+ * An incomplete staged log is unreadable. That is safe to treat as no match, because the database is changed only after
+ * the log is complete.
+ */
 async function isOf(directory: string, owner: NodeIdentity, fileSystem: FileSystem): Promise<boolean> {
   if (!logExists(directory, fileSystem)) return false;
   const log = await StoppedLog.open(directory, fileSystem).catch(() => undefined);

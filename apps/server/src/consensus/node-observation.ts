@@ -4,7 +4,7 @@ import type { WrittenBatch } from './persister/options';
 
 export type SnapshotWay = 'taken' | 'installed';
 
-/** Measurements of a running node. By default nothing is counted; telemetry replaces these functions. */
+/** Metrics hooks for a running node. They do nothing until telemetry replaces them. */
 export class NodeObservation {
   readonly traces = new EntryTraces();
   onSync: (seconds: number) => void = nothing;
@@ -14,7 +14,7 @@ export class NodeObservation {
   onRound: (seconds: number) => void = nothing;
   onSnapshot: (way: SnapshotWay, seconds: number, bytes: number) => void = nothing;
 
-  /** Called when the log begins to write these entries. The returned function is called when they are durable. */
+  /** Called when the log starts writing these entries. Call the returned function once they are durable. */
   writing(entries: readonly Pick<CommittedEntry, 'index' | 'data'>[]): () => void {
     const startedAt = performance.now();
     this.traces.writing(entries, startedAt);

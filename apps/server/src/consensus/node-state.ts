@@ -14,7 +14,7 @@ export interface NodeStateOptions extends Pick<PersisterOptions, 'onFatal' | 'lo
   readonly windowLength?: number;
   readonly hashCheckpoints: HashCheckpoints;
   readonly observed?: NodeObservation;
-  /** Called after a snapshot of the leader has replaced the state and the database. */
+  /** Called after a snapshot from the leader has replaced the state and the database. */
   readonly onReplaced: (appliedIndex: number) => void;
   readonly persister?: Partial<PersisterOptions>;
 }
@@ -23,12 +23,14 @@ type Log = Pick<ReplicatedLog<Applied>, 'release' | 'status'> & {
   readonly identity: Parameters<typeof restoreState>[2];
 };
 
-/** Keeps the state in memory and its copy in the database consistent: both are restored, changed and replaced together. */
+/**
+ * Keeps the in-memory state and its copy in the database consistent by restoring, changing and replacing them together.
+ */
 export class NodeState implements LogConsumer<Applied> {
   readonly snapshots: StateSnapshots;
   #machine: StateMachine;
   #persister: Persister;
-  /** Pending while a snapshot replaces the state. Nothing may be written to the database until then. */
+  /** Pending while a snapshot is replacing the state. Nothing may be written to the database until it settles. */
   #replacing: Promise<void> | undefined;
 
   private constructor(
@@ -44,7 +46,7 @@ export class NodeState implements LogConsumer<Applied> {
     this.snapshots = new NodeSnapshots(dataSource, machine.registry, machine.window.length, replace, options.observed);
   }
 
-  /** Restores the state from the database. Rejects with a DatabaseError if database and log do not belong together. */
+  /** Restores the state from the database. Rejects with a DatabaseError if the database does not match the log. */
   static async restore(
     dataSource: DataSource,
     registry: CommandRegistry,
@@ -88,7 +90,7 @@ export class NodeState implements LogConsumer<Applied> {
     return this.#persister.ready();
   }
 
-  /** Resolves when PostgreSQL shows the index to every connection. */
+  /** Resolves when the changes up to this index are visible to every PostgreSQL connection. */
   async waitForFlush(index: number): Promise<void> {
     try {
       await this.#replacing;

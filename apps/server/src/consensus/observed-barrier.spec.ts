@@ -5,7 +5,7 @@ const observed = { onBarrier: (...one: (typeof told)[number]) => void told.push(
 const counted = () => told.map(([level, outcome]) => `${level} ${outcome}`);
 beforeEach(() => told.splice(0));
 
-it('counts each read that waited by itself, with what became of it', async () => {
+it('records each read that waits on its own, with its outcome', async () => {
   await observedBarrier(observed, 'local', () => Promise.resolve('value'));
   await expect(observedBarrier(observed, 'linearizable', () => Promise.reject(new Error('no leader')))).rejects.toThrow(
     'no leader',
@@ -14,7 +14,7 @@ it('counts each read that waited by itself, with what became of it', async () =>
   expect(told.every(([, , seconds]) => seconds >= 0 && seconds < 10)).toBe(true);
 });
 
-it('counts a round once, however many wait for it', async () => {
+it('records a round once, no matter how many reads wait for it', async () => {
   const [first, second] = [Promise.resolve(), Promise.reject(new Error('lost'))];
   for (let n = 0; n < 3; n++) {
     expect(observedRound(observed, first)).toBe(first);

@@ -2,7 +2,7 @@ import type { ReadLevel } from '../common/http/request-context';
 import { inSpan } from '../common/tracing';
 import type { NodeObservation } from './node-observation';
 
-/** Measures how long a read waited until it was admitted or refused, and puts a span around it. */
+/** Measures how long a read waits at the barrier, and wraps the wait in a span. */
 export function observedBarrier<T>(
   observed: Pick<NodeObservation, 'onBarrier'>,
   level: ReadLevel,
@@ -15,7 +15,7 @@ export function observedBarrier<T>(
 
 const known = new WeakSet<Promise<unknown>>();
 
-/** Counts a round once, although many reads wait for it. Returns the round. */
+/** Records a round once, even though many reads wait for it. Returns the same promise. */
 export function observedRound<T>(observed: Pick<NodeObservation, 'onBarrier'>, round: Promise<T>): Promise<T> {
   if (known.has(round)) return round;
   known.add(round);

@@ -2,8 +2,8 @@ import { OutcomeWindow } from './outcome-window';
 
 const applied = (n: number): string => JSON.stringify({ status: 'applied', result: { n } });
 
-describe('the window of first outcomes', () => {
-  it('gives back what was kept, and nothing that it has passed', () => {
+describe('OutcomeWindow', () => {
+  it('returns stored outcomes until they leave the window', () => {
     const window = new OutcomeWindow(3);
     for (let index = 1; index <= 20; index++) {
       window.keep(`command ${index}`, index, `fingerprint ${index}`, applied(index));
@@ -17,7 +17,7 @@ describe('the window of first outcomes', () => {
     }
   });
 
-  it('passes over indexes at which nothing was kept', () => {
+  it('handles indexes that have no outcome', () => {
     const window = new OutcomeWindow(10);
     window.keep('a', 1, 'f', applied(1));
     window.keep('b', 8, 'f', applied(8));

@@ -19,22 +19,22 @@ export interface KeptOutcome {
   readonly outcome: Outcome;
 }
 
-/** For how many log indexes a repeated command gets its first outcome. The same on every node. */
+/** For how many log indexes a retried command gets its original outcome. Must be the same on every node. */
 export const windowLength = 65_536;
 
-/** From this cluster version on, fingerprints are marks, which only the nodes can make. */
+/** From this cluster version on, fingerprints are keyed hashes that only the nodes can compute. */
 export const markedSince = 3;
 
-/** Whether it is a SHA-256 in base64url, as older releases store it. Marks have a colon. */
+/** Returns true for a base64url SHA-256, as older releases store. Keyed fingerprints contain a colon. */
 export const isPlainHash = (fingerprint: string): boolean => /^[\w-]{43}$/.test(fingerprint);
 
-/** Excludes outcomes that the database still has, although the window has passed them. */
+/** Excludes outcomes that have left the window but are still in the database. */
 export const outcomesInWindow = (index: number, length: number): string =>
   `WHERE index > ${index - length} ORDER BY index`;
 
 /**
- * Text instead of objects, because there are many, kept for long, and the garbage collector visits every object again and
- * again.
+ * Outcomes are stored as JSON strings, because there are many of them, they live long, and the garbage collector would
+ * keep visiting every object.
  */
 interface KeptText {
   readonly commandId: string;
@@ -43,12 +43,15 @@ interface KeptText {
   readonly text: string;
 }
 
-/** First outcomes by command id. Forgotten by log index and not by time, so that every node forgets the same ones. */
+/**
+ * The first outcome of each recent command, by command ID. Outcomes are evicted by log index rather than by time, so
+ * that every node evicts the same ones.
+ */
 export class OutcomeWindow {
   readonly #kept = new Map<string, KeptText>();
   /**
-   * In the order of the log. The order of the map is too slow to use, because finding its start means skipping all deleted
-   * entries.
+   * Outcomes in log order. Iterating the map would be too slow, because finding its first entry means skipping all
+   * deleted ones.
    */
   #order: KeptText[] = [];
   #forgotten = 0;
@@ -64,19 +67,19 @@ export class OutcomeWindow {
     return kept && { index: kept.index, fingerprint: kept.fingerprint, outcome: JSON.parse(kept.text) as Outcome };
   }
 
-  /** Whether an outcome of a command proposed at `birthIndex` may already have been forgotten at `index`. */
+  /** Returns true if, at `index`, the outcome of a command proposed at `birthIndex` may already have been evicted. */
   mayHaveForgotten(birthIndex: number, index: number): boolean {
     return birthIndex <= index - this.length;
   }
 
-  /** `text` is the outcome in JSON, as `command_outcomes` holds it. Called in the order of the log. */
+  /** `text` is the outcome as JSON, as stored in `command_outcomes`. Must be called in log order. */
   keep(commandId: string, index: number, fingerprint: string, text: string): void {
     const kept = { commandId, index, fingerprint, text };
     this.#kept.set(commandId, kept);
     this.#order.push(kept);
   }
 
-  /** Replaces the fingerprints for which `isMeant` returns true, and returns how many there were. */
+  /** Replaces the fingerprints for which `matches` returns true, and returns how many were replaced. */
   replaceFingerprints(isMeant: (fingerprint: string) => boolean, replace: (fingerprint: string) => string): number {
     let count = 0;
     for (const kept of this.#kept.values()) {
@@ -87,7 +90,7 @@ export class OutcomeWindow {
     return count;
   }
 
-  /** Drops the outcomes that the window has passed at this index. */
+  /** Evicts the outcomes that have left the window at this index. */
   forget(index: number): void {
     for (let oldest = this.#order[this.#forgotten]; oldest; oldest = this.#order[this.#forgotten]) {
       if (oldest.index > index - this.length) break;

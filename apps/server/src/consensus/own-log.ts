@@ -15,7 +15,7 @@ import { LogBootstrap } from './peers/log-bootstrap';
 import { PeerNetwork } from './peers/peer-network';
 import type { Applied } from './state-machine';
 
-/** A log on the disk of this node, and a database of its own. */
+/** The Raft engine: the log is on this node's disk, and the node has its own database. */
 @Injectable()
 export class OwnLog implements LogEngine {
   constructor(
@@ -29,7 +29,7 @@ export class OwnLog implements LogEngine {
   async open(dataSource: DataSource, parts: NodeParts, signal: AbortSignal): Promise<OpenedNode> {
     const { logDirectory, windowLength, onFatal } = this.options;
     const settled = await settleLogSwap(logDirectory, dataSource);
-    if (settled !== 'none') this.logger.warn(`a restore or recovery was cut short: now it is ${settled}`);
+    if (settled !== 'none') this.logger.warn(`an interrupted restore or recovery has now been ${settled}`);
     const dataDir = dirname(logDirectory);
     requireWholeRestore(dataDir);
     endRestore(dataDir);
@@ -47,7 +47,7 @@ export class OwnLog implements LogEngine {
     return { log, state, onStarted: () => this.bootstrap.onLogOpened(() => log.status()) };
   }
 
-  /** Locks the data directory, so that no other process replaces its log meanwhile. */
+  /** Locks the data directory, so that no other process can replace the log at the same time. */
   async replace<Result>(
     _dataSource: DataSource,
     begin: LogContinuation,

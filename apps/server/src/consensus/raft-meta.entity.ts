@@ -1,7 +1,7 @@
 import { Column, Entity, PrimaryColumn } from 'typeorm';
 import { safeInteger, timestamp } from '../database/columns';
 
-/** Exactly one row: how far this database has come, and whose it is. Moved in the transaction of every batch. */
+/** A single row that records the database's applied position and its owner. Updated in every batch's transaction. */
 @Entity({
   name: 'raft_meta',
   comment: 'One row: the replicated values that are no table, and the identity of the node that owns this database.',

@@ -12,7 +12,7 @@ interface Round {
   fail(error: Error): void;
 }
 
-/** A log whose rounds end when the test decides. */
+/** A log whose ReadIndex rounds are completed by the test. */
 class HandDrivenLog implements BarrierLog {
   readonly rounds: Round[] = [];
   leaderId: string | null = 'node-1';
@@ -27,12 +27,12 @@ class HandDrivenLog implements BarrierLog {
   }
 }
 
-/** Waits for everything that follows from the last step. */
+/** Waits for all pending promise callbacks. */
 const settled = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 const aDeadline = (): Deadline => Deadline.after(10_000);
 const local = (more: Partial<ReadConsistency> = {}): ReadConsistency => ({ ...linearizable, level: 'local', ...more });
 
-describe('the read barrier', () => {
+describe('ReadBarrier', () => {
   let log: HandDrivenLog;
   let applied: Watermark;
   let clock: number;
@@ -50,7 +50,7 @@ describe('the read barrier', () => {
     barrier = new ReadBarrier(log, applied, undefined, observed, () => clock);
   });
 
-  /** Starts a read, whose result will be in `done` under this name. */
+  /** Starts a read and records its result in `done` under this name. */
   function read(name: string): void {
     barrier.waitForIndex(linearizable, aDeadline()).then(
       (index) => done.set(name, `at ${index}`),
@@ -62,7 +62,7 @@ describe('the read barrier', () => {
     return Object.fromEntries(done);
   };
 
-  it('lets a read that comes after a round was sent wait for the next round', async () => {
+  it('makes a read that arrives after a round was sent wait for the next round', async () => {
     read('before');
     read('after');
     expect(log.rounds).toHaveLength(1);
@@ -74,7 +74,7 @@ describe('the read barrier', () => {
     expect(await shown()).toEqual({ before: 'at 100', after: 'at 101' });
   });
 
-  it('gathers reads for a while where the log says that a round costs much, and sends none before the last has ended', async () => {
+  it('batches reads for `gatherMs`, and starts no round before the previous one has finished', async () => {
     log.gatherMs = 1;
     read('first');
     read('with it');
@@ -89,7 +89,7 @@ describe('the read barrier', () => {
     expect(Object.keys(await shown())).toEqual(['first', 'with it', 'after']);
   });
 
-  it('sends one round for 50 reads that wait, and another for who comes after that one was sent', async () => {
+  it('uses one round for 50 waiting reads, and another for a read that arrives later', async () => {
     read('first');
     for (let n = 0; n < 50; n += 1) read(`waiting ${n}`);
     expect(log.rounds).toHaveLength(1);
@@ -106,7 +106,7 @@ describe('the read barrier', () => {
     expect(log.rounds).toHaveLength(3);
   });
 
-  it('asks the others only about an index that this node has not reached', async () => {
+  it('starts a round only for an index that this node has not reached', async () => {
     await expect(barrier.isAheadOfAll(100)).resolves.toBe(false);
     expect(log.rounds).toHaveLength(0);
     const [behind, foreign] = [barrier.isAheadOfAll(105), barrier.isAheadOfAll(106)];
@@ -117,7 +117,7 @@ describe('the read barrier', () => {
     expect(await Promise.all([behind, foreign])).toEqual([false, true]);
   });
 
-  it('answers only when what the round confirmed is applied', async () => {
+  it('resolves only once the confirmed index has been applied', async () => {
     read('one');
     log.rounds[0]?.confirm(105);
     applied.raise(104);
@@ -126,7 +126,7 @@ describe('the read barrier', () => {
     expect(await shown()).toEqual({ one: 'at 106' });
   });
 
-  it('counts the age of the state from the sending of the newest round that completed', async () => {
+  it("measures the state's age from when the latest completed round was sent", async () => {
     expect(barrier.wasConfirmed).toBe(false);
     read('one');
     clock += 30;
@@ -146,7 +146,7 @@ describe('the read barrier', () => {
     expect(barrier.ageMs).toBe(70);
   });
 
-  it('rejects those whom a failed round was to serve, and not those who came after it was sent', async () => {
+  it('rejects the reads of a failed round, but not those that arrived after it was sent', async () => {
     read('one');
     read('another');
     log.rounds[0]?.fail(new Error('no answer'));
@@ -156,7 +156,7 @@ describe('the read barrier', () => {
     expect(await shown()).toEqual({ one: 'no answer', another: 'at 100' });
   });
 
-  it('rejects all who share a failed round, and sends a new one for who comes afterwards', async () => {
+  it('rejects all reads that share a failed round, and starts a new round for later reads', async () => {
     for (const name of ['sent', 'waiting', 'waiting too']) read(name);
     log.rounds[0]?.confirm(100);
     await settled();
@@ -171,7 +171,7 @@ describe('the read barrier', () => {
   it.each([
     ['timeout', 'node-1'],
     ['no-leader', null],
-  ])('gives a round that does not end up as %s when the leader is %s', async (code, leaderId) => {
+  ])('rejects with %s if the round does not finish and the leader is %s', async (code, leaderId) => {
     log.leaderId = leaderId;
     await expect(barrier.waitForIndex(linearizable, Deadline.after(5))).rejects.toMatchObject({ code });
   });

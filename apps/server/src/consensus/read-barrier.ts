@@ -8,7 +8,7 @@ import type { ReadConsistency } from '../common/http/request-context';
 /** The part of the log that the barrier uses. */
 export interface BarrierLog {
   readIndex(): Promise<number>;
-  /** How long to collect reads after a round before the next one. Only a log with expensive rounds has this. */
+  /** How long to batch reads between rounds. Set only by a log whose rounds are expensive. */
   readonly gatherMs?: number;
   status(): LogStatus;
 }
@@ -18,13 +18,13 @@ export interface BarrierObservation {
 }
 
 /**
- * Delays a read until this node's state may answer it. Reads that wait at the same time share one round: a round serves
- * those that came before it was sent.
+ * Delays a read until this node's state is fresh enough to serve it. Concurrent reads share one ReadIndex round, which
+ * serves the reads that arrived before it was sent.
  */
 export class ReadBarrier {
-  /** The running round. */
+  /** The round in flight. */
   #sent: Promise<number> | undefined;
-  /** The next round. It serves all reads that come before it is sent. */
+  /** The next round, which serves all reads that arrive before it is sent. */
   #next: Promise<number> | undefined;
   #freshSince = Number.NEGATIVE_INFINITY;
   #endedAt = Number.NEGATIVE_INFINITY;
@@ -32,18 +32,21 @@ export class ReadBarrier {
   constructor(
     private readonly log: BarrierLog,
     private readonly applied: Watermark,
-    /** Rejects an index that another cluster gave, or a former one after its state was taken over. */
+    /** Rejects an index that was issued by another cluster, or by a predecessor cluster after the point of takeover. */
     private readonly refuseForeign: (index: number) => void = () => undefined,
     private readonly observed: BarrierObservation = { onRound: () => undefined },
     private readonly now: () => number = () => performance.now(),
   ) {}
 
-  /** The greatest age of this node's state in milliseconds, counted from when the last completed round was sent. */
+  /**
+   * An upper bound on the age of this node's state in milliseconds, measured from when the last completed round was
+   * sent.
+   */
   get ageMs(): number {
     return this.now() - this.#freshSince;
   }
 
-  /** Whether a leader has confirmed this state since the start of the node. Before, its age is unknown. */
+  /** True if a leader has confirmed the state since the node started. Until then, its age is unknown. */
   get wasConfirmed(): boolean {
     return this.#freshSince !== Number.NEGATIVE_INFINITY;
   }
@@ -58,7 +61,7 @@ export class ReadBarrier {
       if (reached)
         await beforeDeadline(deadline, reached, () => {
           this.applied.forget(reached);
-          return reject('index-not-reached', `This node stands at index ${this.applied.value}.`);
+          return reject('index-not-reached', `This node is at index ${this.applied.value}.`);
         });
     }
     return this.applied.value;
@@ -67,13 +70,13 @@ export class ReadBarrier {
   /** Completes one round, after which the state reflects every write that was acknowledged before the call. */
   confirm(): Promise<number> {
     const isFree = this.#next === undefined && this.#sent === undefined && this.#gatherMs === 0;
-    // A running round may have been sent before this read arrived, so the read waits for the next one.
+    // The round in flight may have been sent before this read arrived, so the read waits for the next one.
     return isFree ? this.#send() : (this.#next ??= this.#later());
   }
 
   /**
-   * Whether the index is ahead of every node, so that no client can have it from this cluster. Everything that a node
-   * has shown was committed before, and after a confirmed round this node has applied it.
+   * Returns true if the index is ahead of every node, so no client can have received it from this cluster. Any index
+   * that a node has exposed was already committed, and this node has applied it after a confirmed round.
    */
   async isAheadOfAll(index: number): Promise<boolean> {
     if (index > this.applied.value) await this.confirm();
@@ -85,7 +88,7 @@ export class ReadBarrier {
   }
 
   async #later(): Promise<number> {
-    // Always waits for a turn of the event loop, so that `confirm` sets `#next` before it is cleared below.
+    // Always yields at least once, so that `confirm` sets `#next` before it is cleared below.
     await this.#sent?.catch(() => undefined);
     const pauseMs = this.#gatherMs === 0 ? 0 : this.#endedAt + this.#gatherMs - this.now();
     if (pauseMs > 0) await delay(pauseMs, undefined, { ref: false });
@@ -111,7 +114,7 @@ export class ReadBarrier {
 
   #rejectLate(): never {
     if (this.log.status().leaderId !== null) reject('timeout');
-    return reject('no-leader', { detail: 'No leader is known that could confirm the read.', retryAfterSeconds: 1 });
+    return reject('no-leader', { detail: 'There is no known leader to confirm the read.', retryAfterSeconds: 1 });
   }
 
   #refuseStale(maxStalenessMs: number | null): void {

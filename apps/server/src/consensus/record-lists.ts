@@ -1,23 +1,23 @@
 import type { EntityManager } from 'typeorm';
 
-/** An open range of log indexes. */
+/** A range of log indexes that excludes both bounds. */
 export interface IndexBounds {
   readonly after: number;
   readonly below: number;
 }
 
-/** Makes a value a parameter of the query, and returns what stands for it there. */
+/** Adds a query parameter and returns its placeholder. */
 type Bind = (value: unknown) => string;
 
 /**
- * Rows that have the log index of their audit record, as an index of PostgreSQL lists them: in the order of the log. Only the
- * first of several lists may have an index twice.
+ * A filtered set of rows that carry their audit record's log index, and that a PostgreSQL index returns in log order.
+ * In a combination of lists, only the first may contain a log index more than once.
  */
 export interface RecordList {
   readonly table: string;
-  /** The column with the log index. */
+  /** The column that holds the log index. */
   readonly column: string;
-  /** Which rows are listed, in the words of SQL. */
+  /** Builds the SQL condition that selects the rows. */
   readonly where: (bind: Bind) => string;
 }
 
@@ -31,7 +31,7 @@ function queryWith(...first: readonly unknown[]): Query {
   return { parameters, bind: (value) => `$${parameters.push(value)}` };
 }
 
-/** The newest index in each list, or 0 if the range has none of it. */
+/** Returns the highest log index of each list within the range, or 0 if it has none. */
 async function newestOfEach(
   transaction: EntityManager,
   lists: readonly RecordList[],
@@ -49,7 +49,7 @@ async function newestOfEach(
   return new Map(lists.map((list, place) => [list, Number(found?.newest[place] ?? 0)]));
 }
 
-/** PostgreSQL compares the lists in their indexes and reads no records. */
+/** Intersects the lists. PostgreSQL does this from their indexes alone, without reading any records. */
 async function newestInAll(
   transaction: EntityManager,
   lists: readonly RecordList[],
@@ -71,8 +71,8 @@ async function newestInAll(
 }
 
 /**
- * For each combination of lists, the newest log indexes that are in all of them. PostgreSQL would otherwise read most of the
- * records where each filter alone matches many of them, and all together match few.
+ * Returns, for each combination of lists, the highest log indexes that are in all of its lists. With a plain query,
+ * PostgreSQL would scan most records when each filter matches many but their intersection is small.
  */
 export async function newestInCombinations(
   transaction: EntityManager,
@@ -84,7 +84,7 @@ export async function newestInCombinations(
   const newest = lists.length > 1 ? await newestOfEach(transaction, lists, { after, below }) : undefined;
   const found = await Promise.all(
     combinations.map(async (combination) => {
-      // Beyond this index at least one of the lists has nothing more, so none can be in all.
+      // At least one list has nothing above this index, so neither does the intersection.
       const last = Math.min(...combination.map((list) => newest?.get(list) ?? below - 1));
       return last > after ? newestInAll(transaction, combination, { after, below: last + 1 }, limit) : [];
     }),

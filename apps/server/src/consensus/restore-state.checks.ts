@@ -7,13 +7,13 @@ import type { RaftMetaEntity } from './raft-meta.entity';
 import type { StateMachine } from './state-machine';
 import type { TableDefinition } from './state/table-definition';
 
-/** The entries that the log still holds; an empty log has a last index below its first. */
+/** The range of entries in the log. In an empty log, the last index is below the first. */
 export interface LogRange {
   readonly firstIndex: number;
   readonly lastIndex: number;
   /**
-   * The index of a snapshot that was being installed when the node stopped: the database may have it already, and the log
-   * not yet.
+   * The index of a snapshot that was being installed when the node stopped. The database may already have it while the
+   * log does not.
    */
   readonly installingIndex?: number | null;
 }
@@ -30,16 +30,14 @@ export async function insertMeta(
     const { rowCount } = await session.query(`SELECT 1 FROM ${quote(name)} LIMIT 1`);
     if (rowCount === 0) continue;
     throw new DatabaseError(
-      `The database has rows in ${name} but no record of the node that they belong to (table raft_meta). ` +
-        'Restore the whole database from a backup, or give this node an empty one.',
+      `The database has rows in ${name} but no record of which node owns them (table raft_meta). Restore the ` +
+        'whole database from a backup, or give this node an empty database.',
     );
   }
   const inserted = await insertMetaRow(session, identity, machine.position, machine.membership);
   await session.query('COMMIT');
   if (inserted) return;
-  throw new DatabaseError(
-    'Another node took this database for its own at the same moment. Give every node a database of its own.',
-  );
+  throw new DatabaseError('Another node claimed this database at the same time. Give every node its own database.');
 }
 
 export function refuseForeign(found: NodeIdentity & RaftMetaEntity, identity: NodeIdentity): void {
@@ -48,24 +46,29 @@ export function refuseForeign(found: NodeIdentity & RaftMetaEntity, identity: No
   const whose = (of: NodeIdentity): string => `node ${of.nodeId} (${of.incarnation}) of cluster ${of.clusterId}`;
   const ways =
     same('clusterId') && same('nodeId')
-      ? 'The data directory was emptied or replaced while the database was kept: put the old data directory back, or empty both and let the node join again.'
-      : 'Correct DATABASE_URL or DATA_DIR: every node has one of each, and they belong together. ' +
-        'If DATA_DIR/log was missing, the one there now is new: replace it with the old one, or restore a backup.';
-  throw new DatabaseError(`The database belongs to ${whose(found)}, the data directory to ${whose(identity)}. ${ways}`);
+      ? 'The data directory was emptied or replaced, but the database was not. Put the old data directory back, or ' +
+        'empty both and rejoin the cluster.'
+      : 'Correct DATABASE_URL or DATA_DIR: each node needs its own matching pair. If DATA_DIR/log was missing, a ' +
+        'new one has been created: replace it with the old one, or restore a backup.';
+  throw new DatabaseError(
+    `The database belongs to ${whose(found)}, but the data directory belongs to ${whose(identity)}. ${ways}`,
+  );
 }
 
 export function refuseMisplaced(appliedIndex: number, { firstIndex, lastIndex, installingIndex }: LogRange): void {
   if (appliedIndex === installingIndex) return;
   if (appliedIndex > lastIndex) {
     throw new DatabaseError(
-      `The database stands at index ${appliedIndex}, ahead of the log, which ends at ${lastIndex}: the data directory is ` +
-        'older than the database. Put the newest data directory back; in a cluster, remove this node and add it again, empty.',
+      `The database is at index ${appliedIndex}, ahead of the log, which ends at ${lastIndex}: the data ` +
+        'directory is older than the database. Put the latest data directory back. In a cluster, remove this node ' +
+        'and add it again with empty storage.',
     );
   }
   if (appliedIndex + 1 < firstIndex) {
     throw new DatabaseError(
-      `The database stands at index ${appliedIndex}, but the log begins only at ${firstIndex}: the database is empty or an old ` +
-        'copy. Put the newest database back or restore a later backup; in a cluster, remove this node and add it again, empty.',
+      `The database is at index ${appliedIndex}, but the log starts at ${firstIndex}: the database is empty or ` +
+        'an old copy. Put the latest database back or restore a later backup. In a cluster, remove this node and ' +
+        'add it again with empty storage.',
     );
   }
 }

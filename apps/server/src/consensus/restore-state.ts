@@ -16,8 +16,8 @@ import { eachChunk, positionOf, readMeta } from './stored-rows';
 import type { TableDefinition, VersionedRow } from './state/table-definition';
 
 /**
- * Loads the state machine from the database. The log continues at the next index. Throws a DatabaseError if the
- * database and this node's log do not belong together; its message says what to do.
+ * Loads the state machine from the database. The log continues at the next index. Throws a DatabaseError that says what
+ * to do if the database does not match this node's log.
  */
 export async function restoreState(
   dataSource: DataSource,
@@ -29,16 +29,16 @@ export async function restoreState(
   const machine = new StateMachine(registry, options);
   const session = await DatabaseSession.open(dataSource, 'config-guardian boot');
   try {
-    // The previous process may have died during a commit. Waits for that commit, so that it is not mistaken for a
-    // foreign write.
+    // The previous process may have died during a commit. Wait for that commit, so that it is not mistaken for another
+    // writer's.
     await readAppliedIndex(session);
     const found = await readMeta(session, dataSource);
     if (found) refuseForeign(found, identity);
     const startIndex = startIndexOf(identity.clusterId);
     if (!found && log.firstIndex === startIndex + 1) machine.restore({ ...machine.position, index: startIndex }, '');
     refuseMisplaced(found?.appliedIndex ?? machine.position.index, log);
-    // This connection may see an asynchronous commit. From now on the log relies on this position, so a crash of the
-    // server must not take it back.
+    // This connection may be seeing an asynchronous commit. The log relies on this position from now on, so it must
+    // survive a PostgreSQL crash.
     if (found) await writeThrough(session, found.appliedIndex);
     if (found) await load(session, dataSource, machine, registry.tables);
     else await insertMeta(session, identity, machine, registry.tables);
@@ -48,7 +48,7 @@ export async function restoreState(
   }
 }
 
-/** One transaction for all tables, so that all rows are from the same moment. */
+/** Loads all tables in one transaction, so that the rows form a consistent snapshot. */
 async function load(
   session: DatabaseSession,
   dataSource: DataSource,
@@ -57,7 +57,7 @@ async function load(
 ): Promise<void> {
   await session.query('BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY');
   const meta = await readMeta(session, dataSource);
-  if (!meta) throw new DatabaseError('The row of raft_meta vanished while this node was starting. Start it again.');
+  if (!meta) throw new DatabaseError('The raft_meta row disappeared while this node was starting. Restart the node.');
   for (const table of tables) {
     if (table.kind === 'history') continue;
     await eachChunk(session, dataSource, table, '', (rows) => {
@@ -83,8 +83,8 @@ function refuseChanged(machine: StateMachine, meta: RaftMetaEntity): void {
   const { rowHash } = machine.position;
   if (rowHash === meta.rowHash) return;
   throw new DatabaseError(
-    `The rows of the database do not give the hash that was written with them at index ${meta.appliedIndex} ` +
-      `(${rowHash} instead of ${meta.rowHash}): somebody changed them outside of this service, or storage is damaged. ` +
-      'Restore this node from a backup; in a cluster, remove it and let a new node take its place.',
+    `The database's rows do not match the hash stored at index ${meta.appliedIndex} (${rowHash} instead of ` +
+      `${meta.rowHash}): they were changed outside this service, or storage is corrupted. Restore this node from a ` +
+      'backup. In a cluster, remove it and add a new node instead.',
   );
 }

@@ -11,7 +11,7 @@ describe('Spool', () => {
 
   afterAll(() => parent.remove());
 
-  it('is emptied once, when that succeeds, and then keeps what is put there', async () => {
+  it('is emptied once, retrying after a failure, and keeps files written afterwards', async () => {
     const spool = new Spool({ dataDir }, { started } as unknown as ConsensusNode);
     writeFileSync(dataDir, 'where a directory should be');
     await expect(spool.directory()).rejects.toMatchObject({ code: 'ENOTDIR' });

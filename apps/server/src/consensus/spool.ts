@@ -6,7 +6,7 @@ import { ENVIRONMENT } from '../common/settings/env';
 import type { Environment } from '../common/settings/env';
 import { ConsensusNode } from './consensus-node';
 
-/** The directory for backups and imports in progress. Files of an earlier process are leftovers. */
+/** The temporary directory for backups and imports in progress. Files left by an earlier process are deleted. */
 @Injectable()
 export class Spool implements OnApplicationBootstrap {
   #emptied: Promise<unknown> | undefined;
@@ -16,7 +16,7 @@ export class Spool implements OnApplicationBootstrap {
     private readonly node: ConsensusNode,
   ) {}
 
-  /** Deletes leftovers at the start, and not only before the next use, because they may fill the disk. */
+  /** Deletes leftovers at startup rather than on first use, because they may fill the disk. */
   onApplicationBootstrap(): void {
     this.node.started.then(() => this.directory()).catch(() => undefined);
   }
@@ -24,7 +24,7 @@ export class Spool implements OnApplicationBootstrap {
   async directory(): Promise<string> {
     const path = join(this.environment.dataDir, 'spool');
     this.#emptied ??= rm(path, { recursive: true, force: true }).catch((error: unknown) => {
-      // The next use tries again, and reports the error.
+      // The next use retries and reports the error.
       this.#emptied = undefined;
       throw error;
     });

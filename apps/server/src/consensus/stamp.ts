@@ -1,6 +1,6 @@
 import type { ApplyContext } from './command';
 
-/** The stamp of a row that a command creates. */
+/** Returns the creation and update metadata for a new row. */
 export const stampCreation = ({ index, at, actorId }: ApplyContext) => ({
   modIndex: index,
   createdAt: at,
@@ -9,7 +9,7 @@ export const stampCreation = ({ index, at, actorId }: ApplyContext) => ({
   updatedBy: actorId,
 });
 
-/** The part of the stamp that every change renews. */
+/** Returns the metadata that every update of a row refreshes. */
 export const stampChange = ({ index, at, actorId }: ApplyContext) => ({
   modIndex: index,
   updatedAt: at,

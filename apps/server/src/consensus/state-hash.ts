@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { AuditHead } from './audit-chain';
 
-/** The replicated values outside of tables. Together they are the whole state. */
+/** The replicated values that are not in tables. Together with the tables, they make up the whole state. */
 export interface StatePosition {
   readonly index: number;
   readonly term: number;
@@ -12,8 +12,8 @@ export interface StatePosition {
 }
 
 /**
- * Covers the rows and, through the audit head, the whole history. Members, cluster id, term and index are not included:
- * a restored state is the same state at another place of another log.
+ * Hashes the rows and, through the audit head, the whole history. Members, cluster ID, term and index are excluded, so
+ * a restored state has the same hash at a different position in a different log.
  */
 export function stateHash(position: StatePosition): string {
   const text = JSON.stringify([position.clusterVersion, position.lastAtMs, position.rowHash, position.auditHead]);

@@ -17,7 +17,7 @@ const brokenCommand = defineCommand<{ userId: string }, null>({
   requires: theSystem,
   apply(state, { userId }) {
     state.of(users).delete(userId);
-    throw new TypeError('a bug in an applier');
+    throw new TypeError('a bug in apply');
   },
   audit: ({ userId }) => ({ subject: { type: 'user', id: userId }, summary: 'break' }),
 });
@@ -31,8 +31,8 @@ function aMachineWithAdmin() {
 const ada = { userId: 'ada', email: 'ada@example.com', name: 'Ada', passwordHash: 'x', isAdmin: false };
 const asRoot = { actor: 'root' };
 
-describe('the state machine', () => {
-  it('keeps the row, its audit record, its outcome and its event of an applied command', () => {
+describe('StateMachine', () => {
+  it('produces the row, audit record, outcome and event of an applied command', () => {
     const machine = aMachineWithAdmin();
     const applied = machine.append(createUser, ada, asRoot);
     expect(applied.outcome).toMatchObject({ status: 'applied', result: { id: 'ada', modIndex: 2, createdBy: 'root' } });
@@ -44,7 +44,7 @@ describe('the state machine', () => {
     expect(JSON.stringify(applied.outcome)).not.toContain('passwordHash');
   });
 
-  it('applies an entry that was prepared like any other, and only that entry', () => {
+  it('applies a prepared entry normally, and never uses it for another entry', () => {
     const written = aMachineWithAdmin();
     for (const id of ['ada', 'eve'])
       written.append(createUser, { ...ada, userId: id, email: `${id}@example.com` }, asRoot);
@@ -58,7 +58,7 @@ describe('the state machine', () => {
     expect(machine.hash).toBe(written.machine.hash);
   });
 
-  it('drops the changes of a rejected command, but records that it was rejected', () => {
+  it('discards the changes of a rejected command but records the rejection', () => {
     const machine = aMachineWithAdmin();
     const rowHash = machine.machine.position.rowHash;
     const rejected = machine.append(createUser, { ...ada, email: 'root@example.com' }, asRoot);
@@ -69,7 +69,7 @@ describe('the state machine', () => {
     expect(machine.machine.position).toMatchObject({ index: 2, rowHash });
   });
 
-  it('gives a repeated command its first outcome and records nothing', () => {
+  it('returns the first outcome for a repeated command and records nothing', () => {
     const machine = aMachineWithAdmin();
     const first = machine.append(createUser, ada, { ...asRoot, id: 'once' });
     const audit = machine.machine.position.auditHead;
@@ -78,7 +78,7 @@ describe('the state machine', () => {
     expect(machine.machine.position.auditHead).toEqual(audit);
   });
 
-  it('refuses another request under a command id that was used', () => {
+  it('rejects a different request that reuses a command ID', () => {
     const machine = aMachineWithAdmin();
     machine.append(createUser, ada, { ...asRoot, id: 'once', fingerprint: 'one' });
     expect(
@@ -86,7 +86,7 @@ describe('the state machine', () => {
     ).toBe('idempotency-mismatch');
   });
 
-  it('refuses a command born before the exactly-once window, whose first outcome may be forgotten', () => {
+  it('rejects a command proposed before the exactly-once window, whose outcome may have been evicted', () => {
     const registry = new CommandRegistry(usersFeature);
     const machine = new StateMachine(registry, { windowLength: 4 });
     const entry = (index: number, id: string, birthIndex: number) => ({
@@ -111,7 +111,7 @@ describe('the state machine', () => {
     expect(machine.apply(entry(8, 'c6', 5))).toMatchObject({ duplicate: true });
   });
 
-  it('checks the permission again, so a right lost after the guard is lost', () => {
+  it('checks the permission again, in case it was revoked after the guard ran', () => {
     const machine = aMachineWithAdmin();
     machine.run(createUser, { ...ada, isAdmin: true }, asRoot);
     machine.run(updateUser, { userId: 'ada', isAdmin: false, ifMatch: null }, asRoot);
@@ -124,26 +124,26 @@ describe('the state machine', () => {
     );
   });
 
-  it('halts on an exception in an applier and on a command that this build does not know', () => {
+  it('halts on an exception in apply and on an unknown command', () => {
     const machine = aMachineWithAdmin();
-    expect(() => machine.append(brokenCommand, { userId: 'root' })).toThrow('a bug in an applier');
+    expect(() => machine.append(brokenCommand, { userId: 'root' })).toThrow('a bug in apply');
     const other = aMachineWithAdmin();
     expect(() => other.append({ type: 'user.create', version: 2 }, ada, asRoot)).toThrow(
-      'user.create@2 at index 2, which this build does not know',
+      'user.create@2 at index 2, which this build does not support',
     );
   });
 
-  it('leaves nothing behind after a dry run, also when it throws', () => {
+  it('leaves no changes after a dry run, even if it throws', () => {
     const { machine } = aMachineWithAdmin();
     const before = { ...machine.position };
     const envelope = { id: 'r', actor: null, requestId: 'r', trace: null, fingerprint: 'r', birthIndex: 1 };
     expect(() =>
       machine.dryRun({ ...envelope, type: 'test.break', version: 1, payload: { userId: 'root' } }, 0),
-    ).toThrow('a bug in an applier');
+    ).toThrow('a bug in apply');
     const dryRun = (payload: object) =>
       machine.dryRun({ ...envelope, actor: 'root', type: 'user.create', version: 1, payload }, 0).changes;
     expect(dryRun(ada).map(({ table }) => table.name)).toEqual(['users', 'audit_records']);
-    // A rejection also leaves a record, which the database must be able to store.
+    // A rejection also writes an audit record, which the database must be able to store.
     const rejected = dryRun({ ...ada, email: 'root@example.com' });
     expect(rejected.map(({ after }) => after)).toMatchObject([{ subjectId: 'ada', outcome: 'rejected' }]);
     expect(machine.position).toEqual(before);
@@ -152,7 +152,7 @@ describe('the state machine', () => {
     expect(machine.state.of(users).get('ada')).toBeUndefined();
   });
 
-  it('chains the audit records from the first on', () => {
+  it('chains each audit record to the previous one', () => {
     const machine = aMachineWithAdmin();
     const second = machine.append(createUser, ada, asRoot);
     const third = machine.append(deleteUser, { userId: 'ada', ifMatch: null }, asRoot);

@@ -19,23 +19,26 @@ import { stateHash } from './state-hash';
 
 export type { StatePosition } from './state-hash';
 
-/** What one log entry did. */
+/** The effects of one log entry. */
 export interface Applied {
   readonly index: number;
   readonly commandId: string | null;
   readonly outcome: Outcome | null;
-  /** Whether the command had been applied before: then this is its first outcome, and nothing was changed or recorded. */
+  /**
+   * True if the command had already been applied. The outcome is then the original one, and nothing was changed or
+   * recorded.
+   */
   readonly duplicate: boolean;
   readonly changes: readonly RowChange[];
   readonly events: readonly Published[];
 }
 
-/** Outcomes that are not recorded, because the proposer retries or made a mistake. */
+/** Outcomes that are not recorded, because the proposer will retry or has made a mistake. */
 const unrecorded = new Set<string>(['schema-changed', 'idempotency-mismatch', 'outcome-unknown']);
 
 /**
- * The state of the service as a pure function of the log. Synchronous and without any input but the entries: two
- * machines fed the same entries hold the same state and the same hash.
+ * The service's state, as a pure function of the log. It is synchronous and has no input except the entries, so two
+ * machines that apply the same entries have the same state and hash.
  */
 export class StateMachine {
   readonly state: State;
@@ -66,7 +69,7 @@ export class StateMachine {
     };
   }
 
-  /** The last membership in the log, as the log encodes it; '' before the first. */
+  /** The latest membership in the log, in the log's encoding. Empty before the first one. */
   get membership(): string {
     return this.#membership;
   }
@@ -76,7 +79,7 @@ export class StateMachine {
     return stateHash(this.position);
   }
 
-  /** Continues from a state loaded row by row from PostgreSQL. */
+  /** Sets the position after the state has been loaded row by row from PostgreSQL. */
   restore(position: Omit<StatePosition, 'rowHash'>, membership: string): void {
     this.#membership = membership;
     this.#index = position.index;
@@ -86,17 +89,17 @@ export class StateMachine {
     this.state.clusterVersion = position.clusterVersion;
   }
 
-  /** Reads the command of a long entry, in an earlier turn of the event loop than the one that applies it. */
+  /** Decodes a large entry ahead of time, so that decoding and applying happen in separate event loop turns. */
   prepare({ data }: CommittedEntry): void {
     this.#prepared = data === null ? undefined : { data, envelope: decodeEnvelope(data) };
   }
 
-  /** Throws if this build cannot apply the entry. Then the node must halt, because it may never skip one. */
+  /** Throws if this build cannot apply the entry. The node must then halt, because it must never skip an entry. */
   apply(committed: CommittedEntry): Applied {
     const { index, at, membership } = committed;
     if (index !== this.#index + 1) throw new Error(`entry ${index} does not follow index ${this.#index}`);
-    // Time must not go back. But a new leader may stamp an earlier time than the one before it, and only commands have
-    // a stamp.
+    // Time must not go backward, but a new leader's clock may be behind its predecessor's, and only commands carry a
+    // timestamp.
     const entry = at < this.#lastAtMs ? { ...committed, at: this.#lastAtMs } : committed;
     const applied =
       entry.data === null ? nothing(entry.index) : this.#applyCommand(entry, this.#envelopeIn(entry.data));
@@ -109,19 +112,19 @@ export class StateMachine {
   }
 
   /**
-   * Runs the command in the current state and discards the changes. Returns the outcome and what would have been
-   * written. That includes the audit record, which rejected commands have too. If this throws, the command must not be
-   * proposed.
+   * Runs the command against the current state and discards the changes. Returns the outcome and the rows that would
+   * have been written, including the audit record, which rejected commands get too. If this throws, the command must
+   * not be proposed.
    */
   dryRun(envelope: Envelope, atMs: number): { readonly outcome: Outcome; readonly changes: readonly RowChange[] } {
     const transaction = new Transaction(this.state);
     const entry = { index: this.#index + 1, term: this.#term, at: Math.max(atMs, this.#lastAtMs), data: null };
     try {
-      const { definition, outcome, by } = this.#run(envelope, entry, transaction);
-      // The hashes are left out: they take long to compute, and can always be stored.
+      const { definition, outcome, tokenName } = this.#run(envelope, entry, transaction);
+      // Skip the hashes: they are slow to compute and always storable.
       if (definition.isAudited !== false) {
-        const record = auditRecordOf(definition, envelope, entry, outcome, by);
-        // With the spread first, V8 would make a hidden class for each record.
+        const record = auditRecordOf(definition, envelope, entry, outcome, tokenName);
+        // The spread comes last, because otherwise V8 would create a hidden class for each record.
         transaction.append(auditRecords, { previousHash: '', hash: '', ...record });
       }
       return { outcome, changes: transaction.changes };
@@ -147,7 +150,7 @@ export class StateMachine {
       return { ...nothing(index), commandId: envelope.id, outcome: refuse('outcome-unknown') };
     }
     const transaction = new Transaction(this.state);
-    const { definition, outcome, by } = this.#run(envelope, entry, transaction);
+    const { definition, outcome, tokenName } = this.#run(envelope, entry, transaction);
     const events = transaction.events.map((event) => ({
       ...event,
       index,
@@ -156,7 +159,7 @@ export class StateMachine {
       actorId: envelope.actor,
     }));
     if (outcome.status === 'applied' || !unrecorded.has(outcome.code))
-      this.#record(definition, envelope, entry, outcome, by, transaction);
+      this.#record(definition, envelope, entry, outcome, tokenName, transaction);
     transaction.commit();
     return { index, commandId: envelope.id, outcome, duplicate: false, changes: transaction.changes, events };
   }
@@ -165,48 +168,48 @@ export class StateMachine {
     envelope: Envelope,
     entry: CommittedEntry,
     transaction: Transaction,
-  ): { definition: CommandDefinition; outcome: Outcome; by: string | null } {
+  ): { definition: CommandDefinition; outcome: Outcome; tokenName: string | null } {
     const definition = this.registry.command(envelope.type, envelope.version);
     if (!definition) {
       throw new Error(
-        `the log holds ${commandName(envelope.type, envelope.version)} at index ${entry.index}, which this build does not know: ` +
-          'start a build at least as new as the one that wrote it',
+        `the log contains ${commandName(envelope.type, envelope.version)} at index ${entry.index}, which this ` +
+          'build does not support: start a build at least as new as the one that wrote it',
       );
     }
     const { tokens } = this.registry;
     const { token } = envelope;
-    // Looked up before the command runs, because it may delete the token's owner.
-    const by = token === undefined ? null : (tokens.nameOf(this.state, token) ?? token);
+    // Look up the name before running the command, which may delete the token's owner.
+    const tokenName = token === undefined ? null : (tokens.nameOf(this.state, token) ?? token);
     let context: ApplyContext = { index: entry.index, atMs: entry.at, at: timeOf(entry), actorId: envelope.actor };
     try {
       if (token !== undefined) context = { ...context, ...tokens.callerOf(this.state, token, entry.at) };
       if (context.token && !definition.isForPrograms) refuseProgram();
       this.registry.checkPermission(this.state, definition.requires, context, { ...envelope.payload });
       const result = definition.apply(transaction, envelope.payload, context);
-      return { definition, by, outcome: { status: 'applied', result } };
+      return { definition, tokenName, outcome: { status: 'applied', result } };
     } catch (error) {
       if (!(error instanceof Rejected)) throw error;
       transaction.discard();
       if (!unrecorded.has(error.code)) definition.noteRefusal?.(transaction, envelope.payload, context);
-      return { definition, by, outcome: { status: 'rejected', code: error.code, detail: error.detail } };
+      return { definition, tokenName, outcome: { status: 'rejected', code: error.code, detail: error.detail } };
     }
   }
 
   /**
-   * Adds the audit record and the stored outcome. This comes after the command has run, because a rejected one has them
-   * too, although its changes were discarded.
+   * Appends the audit record and the stored outcome. Runs after the command, because a rejected command gets both even
+   * though its changes were discarded.
    */
   #record(
     definition: CommandDefinition,
     envelope: Envelope,
     entry: CommittedEntry,
     outcome: Outcome,
-    by: string | null,
+    tokenName: string | null,
     transaction: Transaction,
   ): void {
     const { index } = entry;
     if (definition.isAudited !== false) {
-      const chained = chainAuditRecord(auditRecordOf(definition, envelope, entry, outcome, by), this.#auditHead);
+      const chained = chainAuditRecord(auditRecordOf(definition, envelope, entry, outcome, tokenName), this.#auditHead);
       this.#auditHead = { index, hash: chained.hash };
       transaction.append(auditRecords, chained);
     }
@@ -226,7 +229,7 @@ function auditRecordOf(
   envelope: Envelope,
   entry: CommittedEntry,
   outcome: Outcome,
-  by: string | null,
+  tokenName: string | null,
 ): UnchainedAuditRecord {
   const note = definition.audit(envelope.payload, outcome.status === 'applied' ? outcome.result : null);
   return {
@@ -240,8 +243,8 @@ function auditRecordOf(
     projectId: note.subject.projectId ?? null,
     outcome: outcome.status,
     code: outcome.status === 'rejected' ? outcome.code : null,
-    // The token comes first, because a seal has to be at the end of the summary.
-    summary: by === null ? note.summary : `with token ${JSON.stringify(by)}: ${note.summary}`,
+    // The token name comes first, because an embedded hash must be at the end of the summary.
+    summary: tokenName === null ? note.summary : `with token ${JSON.stringify(tokenName)}: ${note.summary}`,
     versionBefore: note.versionBefore ?? null,
     versionAfter: note.versionAfter ?? null,
   };
@@ -256,7 +259,7 @@ const nothing = (index: number): Applied => ({
   events: [],
 });
 
-/** Cached, because each entry needs it several times, and entries of a batch often have the same time stamp. */
+/** Cached, because each entry needs it several times and entries in a batch often share a timestamp. */
 let written = { at: Number.NaN, text: '' };
 
 function timeOf({ at }: CommittedEntry): string {

@@ -8,7 +8,7 @@ import { DatabaseSession } from '../database/database-session';
 import type { ConfigEntity } from '../configs/config.entity';
 import { eachChunk } from './stored-rows';
 
-describe('the rows of a table, read through a cursor', () => {
+describe('forEachChunk', () => {
   let database: TestDatabase;
   let dataSource: DataSource;
   let node: PersistedNode;
@@ -53,20 +53,20 @@ describe('the rows of a table, read through a cursor', () => {
   const characters = (rows: readonly ConfigEntity[]): number =>
     rows.reduce((sum, { content }) => sum + content.length, 0);
 
-  it.each([0, 1, 7, 8, 9, 24])('come once each: %i of them', async (count) => {
+  it.each([0, 1, 7, 8, 9, 24])('reads each of %i rows exactly once', async (count) => {
     await chunksOf(Array.from({ length: count }, (_, n) => String(n)));
   });
 
-  it('come many at a time while they are small', async () => {
+  it('reads small rows in large chunks', async () => {
     const chunks = await chunksOf(Array.from({ length: 3_000 }, (_, n) => String(n)));
     expect(chunks.length).toBeLessThan(20);
     expect(Math.max(...chunks.map((rows) => rows.length))).toBeLessThanOrEqual(400);
   });
 
-  it('come few at a time when they are large', async () => {
+  it('reads large rows in small chunks', async () => {
     const chunks = await chunksOf(Array.from({ length: 30 }, (_, n) => JSON.stringify(`${n} ${'x'.repeat(900_000)}`)));
     expect(Math.max(...chunks.map(characters))).toBeLessThan(8 * 1024 ** 2);
-    // The first chunk does not count, because the size of its rows was unknown.
+    // Skip the first chunk, because its row sizes were not known in advance.
     expect(Math.max(...chunks.slice(1).map(characters))).toBeLessThan(5 * 1024 ** 2);
   });
 });

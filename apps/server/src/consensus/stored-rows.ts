@@ -5,13 +5,13 @@ import { RaftMetaEntity } from './raft-meta.entity';
 import type { StatePosition } from './state-hash';
 import type { TableDefinition } from './state/table-definition';
 
-/** Rows of the first round trip: few, because their size is unknown. */
+/** The first round trip fetches only a few rows, because their size is not known yet. */
 const firstRows = 8;
 const mostRows = 400;
-/** The target size of a round trip: large enough to be efficient, small enough for memory and the event loop. */
+/** The target size of one fetch: large enough to be efficient, but small enough for memory and the event loop. */
 export const chunkChars = 512 * 1024;
 
-/** The one row of `raft_meta`; undefined in an empty database. */
+/** Returns the single `raft_meta` row, or undefined if the database is empty. */
 export async function readMeta(session: DatabaseSession, dataSource: DataSource): Promise<RaftMetaEntity | undefined> {
   const layout = layoutOf(dataSource, RaftMetaEntity);
   const { rows } = await session.query(`SELECT ${selectList(layout)} FROM raft_meta WHERE id = 1`);
@@ -19,8 +19,8 @@ export async function readMeta(session: DatabaseSession, dataSource: DataSource)
 }
 
 /**
- * Reads the rows of a table through a cursor, in the current transaction of the session. The size of each chunk decides
- * how many rows the next one may have, up to twice as many.
+ * Reads a table through a cursor in the session's current transaction. The size of each chunk determines the row count
+ * of the next, which can at most double.
  */
 export async function eachChunk(
   session: DatabaseSession,

@@ -4,7 +4,8 @@ import type { MemberView, Newcomer } from '../member.rules';
 import { enlist } from '../member.rules';
 
 /**
- * An administrator admits a waiting node: first as a learner, then, if it wants a vote, as a voter when it has caught up.
+ * Adds a node that is waiting to join. It starts as a learner and, if it asked to vote, is promoted once it has caught
+ * up.
  */
 export const addMember = defineCommand<Newcomer, MemberView>({
   type: 'member.add',

@@ -2,7 +2,7 @@ import { defineCommand, theSystem } from '../../consensus/command';
 import type { MemberView, Newcomer } from '../member.rules';
 import { enlist } from '../member.rules';
 
-/** A node records its addresses and release at its first start, and whenever they have changed. */
+/** Records a node's addresses and release, on its first start and whenever they change. */
 export const announceMember = defineCommand<Newcomer, MemberView>({
   type: 'member.announce',
   version: 1,

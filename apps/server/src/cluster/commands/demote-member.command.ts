@@ -3,7 +3,7 @@ import { systemAdmin } from '../../users/users.permissions';
 import type { MemberView } from '../member.rules';
 import { setStanding } from '../member.rules';
 
-/** Takes the vote of a member, which remains as a learner. */
+/** Demotes a voter to a learner. */
 export const demoteMember = defineCommand<{ readonly nodeId: string }, MemberView>({
   type: 'member.demote',
   version: 1,

@@ -3,7 +3,7 @@ import { systemAdmin } from '../../users/users.permissions';
 import type { MemberView } from '../member.rules';
 import { setStanding } from '../member.rules';
 
-/** The leader gives it a vote as soon as it has caught up. */
+/** Marks a learner for promotion. The leader makes it a voter as soon as it has caught up. */
 export const promoteMember = defineCommand<{ readonly nodeId: string }, MemberView>({
   type: 'member.promote',
   version: 1,

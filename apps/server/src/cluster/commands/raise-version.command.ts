@@ -5,13 +5,13 @@ export interface ClusterVersionView {
   readonly clusterVersion: number;
 }
 
-/** From this entry on the cluster uses what all its members understand. A member that does not understand it halts here. */
+/** Raises the cluster version to one that all members support. A node that does not support it halts at this entry. */
 export const raiseVersion = defineCommand<ClusterVersionView, ClusterVersionView>({
   type: 'cluster.raise-version',
   version: 1,
   requires: theSystem,
   apply: (state, { clusterVersion }) => {
-    // A member that joined meanwhile may understand less.
+    // A member with an older build may have joined since this was proposed.
     if (clusterVersion <= commonClusterVersion(state)) state.raiseClusterVersion(clusterVersion);
     return { clusterVersion: state.clusterVersion };
   },

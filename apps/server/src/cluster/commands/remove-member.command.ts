@@ -3,7 +3,7 @@ import { systemAdmin } from '../../users/users.permissions';
 import type { MemberView } from '../member.rules';
 import { setStanding } from '../member.rules';
 
-/** Its node id is never used again. */
+/** Removes a member. Its node ID can never be reused. */
 export const removeMember = defineCommand<{ readonly nodeId: string }, MemberView>({
   type: 'member.remove',
   version: 1,

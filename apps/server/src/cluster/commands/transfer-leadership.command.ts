@@ -5,8 +5,7 @@ import { leadershipTransferRequested } from '../member.events';
 import { requireMember } from '../member.rules';
 
 /**
- * Records the request in the audit trail. The leader of the term in which it was made hands over when it applies this
- * entry.
+ * Records the request in the audit log. The leader of the entry's term starts the transfer when it applies the entry.
  */
 export const transferLeadership = defineCommand<{ readonly to: string | null }, null>({
   type: 'leadership.transfer',

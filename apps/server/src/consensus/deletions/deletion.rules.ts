@@ -12,19 +12,22 @@ const day = 24 * 3_600_000;
 
 export const restorableFrom = (atMs: number): string => new Date(atMs + day).toISOString();
 
-/** Until when one could bring back what this command deletes now; null while the cluster deletes it for good. */
+/**
+ * Returns how long something that this command deletes now would stay restorable. Null if the cluster version only
+ * supports permanent deletion.
+ */
 export const restorableAfter = (
   { clusterVersion }: StateView,
   { since = 1 }: Succeeding,
   nowMs: number,
 ): string | null => (clusterVersion >= since ? restorableFrom(nowMs) : null);
 
-/** In the unique columns of its row, a deleted thing has this name, which nobody can choose. */
+/** The placeholder stored in the unique columns of a deleted row. No user can choose this name. */
 export const nameWhileDeleted = (id: string): string => ` ${id}`;
 
 export interface Deleted<Row> {
   readonly deletion: DeletionEntity;
-  /** As it is stored: without the names that others may take. */
+  /** The row as stored, with placeholders instead of its unique names. */
   readonly row: Row;
 }
 
@@ -38,7 +41,7 @@ export function findDeleted<Row extends VersionedRow>(
   return deletion && row && { deletion, row };
 }
 
-/** In the order of their ids, those that were deleted themselves. */
+/** Yields the rows that were deleted directly, not by a cascade, in ID order. */
 export function* deletedRows<Row extends VersionedRow>(
   state: StateView,
   table: TableDefinition<Row, string>,
@@ -51,8 +54,8 @@ export function* deletedRows<Row extends VersionedRow>(
 }
 
 /**
- * Until when a deleted thing can be brought back. A cluster that goes on from a backup leaves a day for what was deleted in
- * it, because whoever restored it may have done so for that.
+ * Returns the time until which a deleted item can be restored. After a backup is restored, everything deleted in it
+ * gets another day, because recovering such an item may be the reason for the restore.
  */
 export function restorableUntil(state: StateView, { restorableUntil: promised }: DeletionEntity): string {
   let latest = promised;
@@ -63,13 +66,13 @@ export function restorableUntil(state: StateView, { restorableUntil: promised }:
   return latest;
 }
 
-/** What a list of deleted things says of each. */
+/** Returns the deletion details shown in lists of deleted items. */
 export const aboutDeletion = (state: StateView, deletion: DeletionEntity, deletedByName: string | null) => ({
   ...{ deletedAt: deletion.deletedAt, deletedBy: deletion.deletedBy, deletedByName },
   restorableUntil: restorableUntil(state, deletion),
 });
 
-/** Rejects with `missing` what is not deleted, or has been for too long. */
+/** Rejects with `missing` if the item is not deleted or its restore window has passed. */
 export function requireRestorable<Row extends VersionedRow>(
   state: StateView,
   table: TableDefinition<Row, string>,
@@ -84,11 +87,14 @@ export function requireRestorable<Row extends VersionedRow>(
 interface Hidden {
   readonly id: string;
   readonly name: string;
-  /** What takes it along, and brings it back. */
+  /** The parent whose deletion cascaded to this row. Restoring the parent restores this row too. */
   readonly withId?: string | null;
 }
 
-/** Hides a row for a day, and all that would go with it in a cascade. Its unique names have to be freed beside this. */
+/**
+ * Soft-deletes a row for one day, together with everything that would cascade from it. The caller must free its unique
+ * names.
+ */
 export function hide(
   state: WritableState,
   { name: kind }: Pick<TableDefinition, 'name'>,
@@ -99,7 +105,7 @@ export function hide(
   state.of(deletions).put({ id, kind, name, withId, deletedAt, deletedBy, restorableUntil: until, modIndex });
 }
 
-/** Rejects with `missing` what is not deleted, or can still come back. */
+/** Rejects with `missing` if the item is not deleted or can still be restored. */
 export function requireOver(
   state: StateView,
   { name: kind }: Pick<TableDefinition, 'name'>,
@@ -111,7 +117,10 @@ export function requireOver(
   return restorableUntil(state, deletion) > at ? reject(missing, 'It can still be brought back.') : deletion;
 }
 
-/** Deletes the row with all that goes with it. Returns it, or undefined if it has gone with another one before. */
+/**
+ * Permanently deletes the row and everything that cascades from it. Returns the row, or undefined if an earlier cascade
+ * already removed it.
+ */
 export function removeForGood<Row extends VersionedRow>(
   state: WritableState,
   table: TableDefinition<Row, string>,

@@ -1,7 +1,7 @@
 import { defineTable } from '../state/table-definition';
 import { DeletionEntity } from './deletion.entity';
 
-/** While a row is named here, the state hides it, and with it all that its deletion would take along. */
+/** Soft deletions. While a row is listed here, the state hides it and everything that would cascade from it. */
 export const deletions = defineTable<DeletionEntity>()({
   name: 'deletions',
   entity: DeletionEntity,

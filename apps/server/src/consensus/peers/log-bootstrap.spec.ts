@@ -14,7 +14,7 @@ const logger = { info: nothing, warn: nothing, error: nothing, debug: nothing } 
 
 const handlers = { onUnreachable: nothing } as unknown as TransportHandlers;
 
-/** A node with a secret, and without CLUSTER_PEERS and CLUSTER_JOIN. */
+/** A node with a cluster secret, but without CLUSTER_PEERS or CLUSTER_JOIN. */
 async function aNode(nodeId: string) {
   const address = `127.0.0.1:${await freePort()}`;
   const environment = parseEnvironment({
@@ -25,7 +25,7 @@ async function aNode(nodeId: string) {
   return { environment, network, address };
 }
 
-describe('a node without data, peers or a cluster to join', () => {
+describe('LogBootstrap without data, peers or a cluster to join', () => {
   const directory = temporaryDirectory();
   afterAll(() => directory.remove());
   let one: Awaited<ReturnType<typeof aNode>>;
@@ -40,38 +40,40 @@ describe('a node without data, peers or a cluster to join', () => {
   });
   afterEach(() => one.network.stop());
 
-  it('begins a cluster of its own when nobody calls it', async () => {
+  it('starts a new cluster if no peer connects', async () => {
     await expect(find()).resolves.toMatchObject({ identity: { nodeId: 'node-1' } });
   });
 
-  it('hears of members that call it although it has a cluster of its own', async () => {
+  it('reports connections from another cluster once it has its own', async () => {
     const two = await aNode('node-2');
     try {
       for (const [{ network }, nodeId] of [
         [one, 'node-1'],
         [two, 'node-2'],
       ] as const) {
-        const identity = { nodeId, clusterId: `the one of ${nodeId}`, incarnation: 'x' } as LogIdentity;
+        const identity = { nodeId, clusterId: `cluster of ${nodeId}`, incarnation: 'x' } as LogIdentity;
         network.serve({ identity, handlers });
       }
       const called = new Promise((resolve) => one.network.onForeigner(resolve));
       two.network.transport?.setPeers(new Map([['node-1', one.address]]));
-      await expect(called).resolves.toMatchObject({ nodeId: 'node-2', clusterId: 'the one of node-2' });
+      await expect(called).resolves.toMatchObject({ nodeId: 'node-2', clusterId: 'cluster of node-2' });
     } finally {
       await two.network.stop();
     }
   });
 
-  it('begins none when a member of a cluster calls it, and says what to do', async () => {
+  it('does not start a cluster if a member of an existing one connects, and reports what to do', async () => {
     const two = await aNode('node-2');
     try {
       const identity = { nodeId: 'node-2', clusterId: 'the-real-one', incarnation: 'x' } as LogIdentity;
       two.network.serve({ identity, handlers });
       const told = new Promise<void>((resolve) =>
-        readiness.onChange(() => readiness.reason?.includes('node-2 of cluster the-real-one calls') && resolve()),
+        readiness.onChange(
+          () => readiness.reason?.includes('node-2 of cluster the-real-one is trying to reach') && resolve(),
+        ),
       );
       const bootstrap = new LogBootstrap(one.environment, one.network, readiness, logger);
-      // The database of a new node takes seconds, so they are connected before it looks for its log.
+      // A new node's database takes seconds to start, so peers connect before the node looks for its log.
       const met = new Promise<unknown>((resolve) => one.network.onPeer(resolve));
       two.network.transport?.setPeers(new Map([['node-1', one.address]]));
       await met;

@@ -19,13 +19,13 @@ import type { Environment } from '../../common/settings/env';
 import { Readiness } from '../../common/readiness';
 import { PeerNetwork } from './peer-network';
 
-/** Members try to reach a lost one every two seconds. */
+/** Longer than the two-second interval at which members redial a lost peer. */
 const listenMs = 3_000;
 
-/** What an operator can do when members of another cluster call a node without data. */
+/** The advice for an operator when members of another cluster connect to a node that has no data. */
 export const lostDisk = ({ nodeId, clusterId }: PeerIdentity): string =>
-  `${nodeId} of cluster ${clusterId} calls this node, whose data is empty. Mount its disk in DATA_DIR and start it again; ` +
-  'if the disk is lost, let it join with CLUSTER_JOIN and a new NODE_ID';
+  `${nodeId} of cluster ${clusterId} is trying to reach this node, which has no data. Mount its disk at DATA_DIR ` +
+  'and restart it; if the disk is lost, rejoin with CLUSTER_JOIN and a new NODE_ID';
 
 interface Way {
   answer(method: string, body: Uint8Array): Uint8Array;
@@ -33,12 +33,12 @@ interface Way {
 }
 
 /**
- * Begins the log of this node: together with its peers, by joining a cluster, or alone. The logger and the readiness
- * probe say what it waits for.
+ * Creates this node's first log by forming a cluster with its peers, joining an existing cluster, or starting alone.
+ * The logger and the readiness probe report what it is waiting for.
  */
 @Injectable()
 export class LogBootstrap {
-  /** The first member of a cluster that this node hears of. */
+  /** Resolves with the first peer that connects and already belongs to a cluster. */
   readonly #called: Promise<PeerIdentity>;
 
   constructor(
@@ -47,13 +47,13 @@ export class LogBootstrap {
     private readonly readiness: Readiness,
     private readonly logger: PinoLogger,
   ) {
-    // From the beginning: members connect while the database starts, and then not again.
+    // Listen from the start, because members connect while the database is starting and do not connect again.
     this.#called = new Promise((resolve) =>
       network.onPeer((peer) => (peer.clusterId === null ? undefined : resolve(peer))),
     );
   }
 
-  /** Undefined if the log exists already. Rejects with FormationRefused if this node must not take part. */
+  /** Returns undefined if the log already exists. Rejects with FormationError if this node must not join. */
   async find(logDirectory: string, signal: AbortSignal): Promise<FirstLog | undefined> {
     const { nodeId, clusterPeers } = this.environment;
     if (logExists(logDirectory)) return undefined;
@@ -67,13 +67,13 @@ export class LogBootstrap {
     }
     if (!joining) return this.#alone(signal);
     this.#answerWith(joining, [waitingMethod, invitedMethod]);
-    this.#waitFor('waiting to be taken into the cluster');
+    this.#waitFor('waiting to be added to the cluster');
     return joining.run(transport, signal);
   }
 
   /**
-   * Call this when the log is open. Then the promises for its formation are no longer needed, and peers that come late
-   * learn that the cluster exists.
+   * Call this once the log is open. It discards the promises made during formation, and tells late peers that the
+   * cluster already exists.
    */
   onLogOpened(status: () => LogStatus): void {
     this.#formation()?.finish();
@@ -81,7 +81,7 @@ export class LogBootstrap {
     this.network.on(formationMethods.status, () => describeFormed(status()));
     for (const method of [formationMethods.prepare, waitingMethod, invitedMethod])
       this.network.on(method, () => {
-        throw new PeerError('formed', `${this.environment.nodeId} belongs to cluster ${status().clusterId} already`);
+        throw new PeerError('formed', `${this.environment.nodeId} already belongs to cluster ${status().clusterId}`);
       });
     this.network.on(formationMethods.commit, (body) => ({
       committed: (body as { readonly clusterId?: unknown }).clusterId === status().clusterId,
@@ -97,13 +97,13 @@ export class LogBootstrap {
     this.logger.info(what);
   };
 
-  /** A member whose disk is empty must not begin a cluster of its own: it would refuse all clients of the real one. */
+  /** A member that lost its disk must not start a new cluster, because it would reject all clients of the real one. */
   async #alone(signal: AbortSignal): Promise<FirstLog> {
     this.#waitFor('listening for members of a cluster that this node may belong to');
     const caller = await Promise.race([this.#called, delay(listenMs, undefined, { signal })]);
     if (caller === undefined) return loneMember(this.environment.nodeId);
     this.#waitFor(lostDisk(caller));
-    // Only a start with other settings or another disk can help.
+    // Wait until shutdown: only a restart with different settings or the right disk can fix this.
     return new Promise((_, reject) => signal.addEventListener('abort', () => reject(signal.reason as Error)));
   }
 
@@ -120,8 +120,8 @@ export class LogBootstrap {
   }
 }
 
-/** Without the list of members, this node cannot say who may still take part. */
+/** Without the member list, this node cannot tell a peer whether it may still join. */
 function describeFormed({ clusterId, members }: LogStatus): object {
-  if (members.length === 0) throw new PeerError('not-ready', 'the members are not known here yet');
+  if (members.length === 0) throw new PeerError('not-ready', 'this node does not know the members yet');
   return { state: 'formed', clusterId, members: members.map(({ member }) => member) };
 }

@@ -1,7 +1,7 @@
 import { parseEnvironment } from '../../common/settings/env';
 import { ownApiAddress } from './own-identity';
 
-describe('where clients reach this node', () => {
+describe('ownApiAddress', () => {
   it.each([
     [{}, 'http://127.0.0.1:8080'],
     [{ HOST: '::1', PORT: '9000' }, 'http://[::1]:9000'],

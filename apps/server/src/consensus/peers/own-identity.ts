@@ -8,7 +8,7 @@ type Addressed = Pick<
   'nodeId' | 'raftAdvertise' | 'raftListen' | 'clusterPeers' | 'apiAdvertise' | 'host' | 'port' | 'tlsCert'
 >;
 
-/** The identity of a node before it belongs to a cluster. */
+/** Returns the identity of a node that does not belong to a cluster yet. */
 export function identityOf(environment: Addressed): PeerIdentity {
   return {
     nodeId: environment.nodeId,
@@ -21,7 +21,7 @@ export function identityOf(environment: Addressed): PeerIdentity {
   };
 }
 
-/** If the node listens on all addresses, clients can use the name that its peers use. */
+/** If the node listens on all interfaces, clients can use the same host name as its peers. */
 export function ownApiAddress(environment: Addressed): string {
   const { apiAdvertise, host, port, tlsCert } = environment;
   const scheme = tlsCert === null ? 'http' : 'https';

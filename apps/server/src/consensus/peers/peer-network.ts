@@ -9,19 +9,19 @@ import type { KeyPair } from '../../common/tls/key-pair';
 import { WrongSetting } from '../../common/settings/setting';
 import { identityOf } from './own-identity';
 
-/** Answers what a peer asks, in JSON. A PeerError that it throws reaches the peer with its code. */
+/** Handles a JSON request from a peer. If it throws a PeerError, the peer receives that error with its code. */
 export type PeerMethod = (body: unknown, from: PeerIdentity) => unknown;
 
-/** Sends requests to replicas through the database that they share. */
+/** Sends requests to other replicas through the shared database. */
 interface DatabasePeers {
   readonly identity: LogIdentity;
   request(nodeId: string, method: string, body: Uint8Array, timeoutMs: number): Promise<Uint8Array>;
 }
 
 /**
- * The connection to the peers: one listener for all their requests. Requests that do not belong to the log go to the
- * handler registered for them. Without a cluster secret there is no network, and the node is alone, unless it shares a
- * database with others.
+ * This node's connection to its peers, with one listener for all their requests. Requests that are not for the log go
+ * to the handler registered for their method. Without a cluster secret there is no transport, and the node has no peers
+ * unless it shares a database.
  */
 @Injectable()
 export class PeerNetwork {
@@ -43,12 +43,12 @@ export class PeerNetwork {
     certificates.peers?.onChange((pair) => this.transport?.setTls(tlsOf(pair)));
   }
 
-  /** Whether there may be other nodes. */
+  /** True if other nodes may exist. */
   get hasPeers(): boolean {
     return this.transport !== undefined || this.environment.consensus === 'database';
   }
 
-  /** What this node tells the others about itself. */
+  /** The identity that this node presents to its peers. */
   get identity(): PeerIdentity {
     return this.#identity;
   }
@@ -68,7 +68,7 @@ export class PeerNetwork {
     if (this.transport) this.logger.info(`listening for peers at ${this.transport.address}`);
   }
 
-  /** From now on this node identifies itself as the member that its log names. */
+  /** Attaches the log. From now on this node identifies itself with the log's cluster ID and incarnation. */
   serve({ identity, handlers }: { readonly identity: LogIdentity; readonly handlers: TransportHandlers }): void {
     const { clusterId, incarnation } = identity;
     this.#identity = { ...this.#identity, clusterId, incarnation };
@@ -76,15 +76,15 @@ export class PeerNetwork {
     this.#log = handlers;
   }
 
-  /** The same for a log that this node shares with others in one database. */
+  /** Like `serve`, for a log in a shared database. */
   serveShared(peers: DatabasePeers): void {
     const { clusterId, incarnation } = peers.identity;
     this.#identity = { ...this.#identity, clusterId, incarnation };
     this.#databasePeers = peers;
   }
 
-  on(method: string, answer: PeerMethod): void {
-    this.#methods.set(method, answer);
+  on(method: string, handler: PeerMethod): void {
+    this.#methods.set(method, handler);
   }
 
   /** Calls the listener for each peer that completed a handshake, in either direction. */
@@ -92,20 +92,20 @@ export class PeerNetwork {
     this.#listeners.push(listener);
   }
 
-  /** Calls the listener for each call from a member of another cluster that was refused. */
+  /** Calls the listener for each rejected connection from a member of another cluster. */
   onForeigner(listener: (peer: PeerIdentity) => void): void {
     this.#refused = listener;
   }
 
   async ask<Answer>(nodeId: string, method: string, body: unknown, timeoutMs: number): Promise<Answer> {
     const question = encodeJson(body);
-    const answer =
+    const response =
       this.#databasePeers?.request(nodeId, method, question, timeoutMs) ??
       this.transport?.request(nodeId, method, question, { timeoutMs });
-    return decodeJson((await answer) ?? alone()) as Answer;
+    return decodeJson((await response) ?? alone()) as Answer;
   }
 
-  /** The same for the node at an address, whichever it is. */
+  /** Like `request`, but addressed to whichever node is listening at the address. */
   async askAt<Answer>(
     address: string,
     method: string,
@@ -125,14 +125,14 @@ export class PeerNetwork {
     await this.transport?.close();
   }
 
-  /** Tells the listeners that this peer is available. */
+  /** Notifies the listeners that this peer is available. */
   announcePeer(peer: PeerIdentity): void {
     for (const listener of this.#listeners) listener(peer);
   }
 
   async answer(method: string, body: Uint8Array, from: PeerIdentity): Promise<Uint8Array> {
-    const answer = this.#methods.get(method);
-    if (answer) return encodeJson((await answer(decodeJson(body), from)) ?? {});
+    const handler = this.#methods.get(method);
+    if (handler) return encodeJson((await handler(decodeJson(body), from)) ?? {});
     if (!this.#log) throw new PeerError('not-ready', `${this.#identity.nodeId} is starting`);
     return this.#log.onRequest(method, body, from);
   }
@@ -159,7 +159,10 @@ function alone(): never {
 
 function unusable(error: unknown, listen: string): unknown {
   const { code = '' } = error as NodeJS.ErrnoException;
-  const takes = { EADDRINUSE: 'host:port that nobody listens on', EACCES: 'a port that this user may listen on' }[code];
+  const takes = {
+    EADDRINUSE: 'a host:port that is not in use',
+    EACCES: 'a port that this user has permission to listen on',
+  }[code];
   const isElsewhere = ['EADDRNOTAVAIL', 'EAI_AGAIN', 'ENOTFOUND'].includes(code);
   if (takes === undefined && !isElsewhere) return error;
   return new WrongSetting('RAFT_LISTEN', JSON.stringify(listen), takes ?? 'an address of this machine');

@@ -3,7 +3,7 @@ import type { DatabaseSession, Statement } from '../../database/database-session
 import { writeBatch } from './batch';
 import type { PendingGroup } from './queue';
 
-/** Returns how many turns of the event loop others had had when each statement was sent. */
+/** Returns the number of event loop turns that had passed when each statement was sent. */
 async function turnsAt(bytes: number): Promise<ReadonlyMap<string, number>> {
   let [turns, isOver] = [0, false];
   const sent = new Map<string, number>();
@@ -29,14 +29,14 @@ async function turnsAt(bytes: number): Promise<ReadonlyMap<string, number>> {
   return sent;
 }
 
-describe('a batch of rows', () => {
-  it('is sent at once', async () => {
+describe('writeBatch', () => {
+  it('sends a small batch in one event loop turn', async () => {
     const sent = await turnsAt(1_000_000);
     expect(sent.size).toBe(5);
     expect(new Set(sent.values()).size).toBe(1);
   });
 
-  it('leaves others their turn between two tables when it is large', async () => {
+  it('yields to the event loop between tables in a large batch', async () => {
     const sent = await turnsAt(10_000_000);
     expect(sent.size).toBe(5);
     expect(sent.get('other')).toBeGreaterThan(sent.get('one') ?? Infinity);

@@ -6,22 +6,23 @@ import { memoryOf } from './pending';
 import type { PendingGroup, PendingRow } from './queue';
 import type { PersisterTable, SetStatement } from './table';
 
-/** The database is not at the position where this node left it: another process has written to it. Never retried. */
+/** The database is not at the index where this node left it, so another process has written to it. Never retried. */
 export class ForeignWriteError extends Error {
   constructor(expected: number) {
     super(
-      `the database no longer stands at index ${expected}, where this node left it: another process writes to it, or it ` +
-        'was replaced while the node ran. Give every node a database of its own; this node stops and starts from its log.',
+      `the database is no longer at index ${expected}, where this node left it: another process is writing to ` +
+        'it, or it was replaced while the node was running. Give every node its own database. This node will stop, ' +
+        'and recovers from its log on restart.',
     );
     this.name = 'ForeignWriteError';
   }
 }
 
-/** A larger transaction takes long to copy, so it is sent in parts, and others have a turn between two of them. */
+/** A larger transaction is slow to serialize, so it is sent in parts, yielding to the event loop between them. */
 const longBytes = 4 * 1024 ** 2;
 const partBytes = 1024 ** 2;
 
-/** Deletions first, then rows. Several changes of a current row are reduced to the last one. */
+/** Yields deletions first, then writes. Multiple changes to a current row collapse into the last one. */
 function* rowsOf(groups: readonly PendingGroup[], isLong: boolean): Generator<SetStatement> {
   const last = new Map<PersisterTable, Map<string, PendingRow>>();
   const history = new Map<PersisterTable, object[]>();
@@ -54,7 +55,7 @@ function* partsOf(table: PersisterTable, rows: readonly object[]): Generator<rea
   if (part.length > 0) yield part;
 }
 
-/** Resolves with the outcome of each statement after the last one. None waits for the one before it. */
+/** Pipelines the statements, and resolves with each one's outcome once all have finished. */
 async function send(
   session: DatabaseSession,
   statements: Iterable<Statement>,
@@ -72,9 +73,9 @@ async function send(
 interface BatchOptions {
   readonly durable: boolean;
   readonly windowLength: number;
-  readonly also?: readonly SetStatement[];
-  /** Whether statements have no time limit. */
-  readonly isPatient?: boolean;
+  readonly extraStatements?: readonly SetStatement[];
+  /** Disables the statement timeout. */
+  readonly disableTimeout?: boolean;
 }
 
 function* transactionOf(
@@ -84,18 +85,18 @@ function* transactionOf(
   options: BatchOptions,
   isLong: boolean,
 ): Generator<Statement> {
-  const patience = options.isPatient ? '; SET LOCAL statement_timeout = 0' : '';
+  const patience = options.disableTimeout ? '; SET LOCAL statement_timeout = 0' : '';
   yield { text: `BEGIN; SET LOCAL synchronous_commit = ${options.durable ? 'on' : 'off'}${patience}` };
-  // Comes first, because its row lock waits for the transaction that a lost connection may have left behind.
+  // Must come first: its row lock waits for any transaction that a lost connection left open.
   yield { text: moveMeta, values: metaValues(from, position, membership) };
   yield* rowsOf(groups, isLong);
   yield { text: 'DELETE FROM command_outcomes WHERE index <= $1', values: [position.index - options.windowLength] };
-  yield* options.also ?? [];
+  yield* options.extraStatements ?? [];
 }
 
 /**
- * One transaction: the rows, the applied index, and what the exactly-once window has passed. Two trips to the server,
- * because on a busy node each trip costs a turn of the event loop, and readers of history wait for the commit.
+ * Writes the rows and the applied index, and prunes the exactly-once window, in one transaction. Uses only two round
+ * trips, because on a busy node each one costs an event loop turn while history reads wait for the commit.
  */
 export async function writeBatch(
   session: DatabaseSession,
@@ -108,13 +109,13 @@ export async function writeBatch(
   const isLong = groups.reduce((sum, group) => sum + group.bytes, 0) > longBytes;
   const outcomes = await send(session, transactionOf(groups, newest, from, options, isLong), isLong);
   const moved = outcomes[1];
-  // Checked first: if another process has written, that is the cause of any other failure.
+  // Check this first: if another process has written, that is the cause of any other failure.
   if (moved?.status === 'fulfilled' && moved.value.rowCount !== 1) throw new ForeignWriteError(from);
   for (const outcome of outcomes) if (outcome.status === 'rejected') throw outcome.reason;
   await commit(session);
 }
 
-/** Protects everything up to `index` from a crash of the server: a synchronous commit covers all earlier commits. */
+/** Makes everything up to `index` survive a PostgreSQL crash: a synchronous commit also flushes all earlier commits. */
 export async function writeThrough(session: DatabaseSession, index: number): Promise<void> {
   await session.query('BEGIN; SET LOCAL synchronous_commit = on');
   const touched = await session.query(touchMeta, [index]);

@@ -1,15 +1,15 @@
 import type { DatabaseSession } from '../../database/database-session';
 import type { StatePosition } from '../state-machine';
 
-/** The owner of the database. A node never writes to that of another one. */
+/** The owner of the database. A node never writes to another node's database. */
 export interface NodeIdentity {
   readonly clusterId: string;
   readonly nodeId: string;
-  /** The random part of the member, minted with its log: another log means another incarnation. */
+  /** The random part of the member ID, generated with the log. A new log means a new incarnation. */
   readonly incarnation: string;
 }
 
-/** Moves the single row from its expected index. The row lock keeps a second writer out. */
+/** Advances the single `raft_meta` row, provided it is at the expected index. The row lock excludes a second writer. */
 export const moveMeta = `UPDATE raft_meta SET applied_index = $2, applied_term = $3, last_at = $4, row_hash = $5,
   audit_head_index = $6, audit_head_hash = $7, cluster_version = $8, membership = $9
   WHERE id = 1 AND applied_index = $1`;
@@ -26,10 +26,12 @@ export const metaValues = (from: number, position: StatePosition, membership: st
   membership,
 ];
 
-/** Changes nothing, but counts as a write: only transactions with a write wait for the disk when they commit. */
+/** Changes nothing but counts as a write, because only transactions that write wait for the disk on commit. */
 export const touchMeta = 'UPDATE raft_meta SET applied_index = applied_index WHERE id = 1 AND applied_index = $1';
 
-/** The position of the database. In a transaction, because by default the session may be read-only outside of ours. */
+/**
+ * Returns the database's applied index. Uses a transaction, because outside one the session may default to read-only.
+ */
 export async function readAppliedIndex(session: DatabaseSession): Promise<number | undefined> {
   await session.query('BEGIN');
   const index = await lockAppliedIndex(session);
@@ -38,8 +40,8 @@ export async function readAppliedIndex(session: DatabaseSession): Promise<number
 }
 
 /**
- * The position of the database. The row lock waits for a transaction of a connection that this node has lost, but the
- * server has not noticed yet.
+ * Returns the database's applied index and locks the row. The lock waits for any transaction on a connection that this
+ * node has lost but the server still considers open.
  */
 export async function lockAppliedIndex(session: DatabaseSession): Promise<number | undefined> {
   const found = await session.query<{ applied_index: string }>(
@@ -48,7 +50,7 @@ export async function lockAppliedIndex(session: DatabaseSession): Promise<number
   return found.rows[0] && Number(found.rows[0].applied_index);
 }
 
-/** Makes this node the owner of the database; false if it already has one. */
+/** Makes this node the owner of the database. Returns false if it already has an owner. */
 export async function insertMetaRow(
   session: DatabaseSession,
   { clusterId, nodeId, incarnation }: NodeIdentity,

@@ -9,47 +9,47 @@ export interface PersisterLog {
 export interface WrittenBatch {
   readonly from: number;
   readonly to: number;
-  /** By `performance.now()`. */
+  /** From `performance.now()`. */
   readonly startedAt: number;
   readonly durable: boolean;
 }
 
 export interface PersisterOptions {
-  /** How many log indexes of outcomes the exactly-once window keeps. */
+  /** The length of the exactly-once window, in log indexes. */
   readonly windowLength: number;
-  /** Beyond these, `ready` makes the log wait. What no synchronous commit covers yet counts too. */
+  /** Above these limits, `ready` applies backpressure to the log. Rows count until a synchronous commit covers them. */
   readonly maxPendingRows: number;
   readonly maxPendingBytes: number;
-  /** A database that has accepted nothing for this long is away or hangs. */
+  /** A database that has accepted no writes for this long is considered unavailable. */
   readonly blockedAfterMs: number;
-  /** The limits of a transaction, which always contains at least one applied step. */
+  /** Size limits for one transaction. A transaction always contains at least one group of applied entries. */
   readonly maxBatchRows: number;
   readonly maxBatchBytes: number;
-  /** How long a batch may grow, unless somebody waits for its rows, or it reaches this number of entries. */
+  /** How long a batch may accumulate, unless a caller is waiting for its rows or it reaches `gatherEntries`. */
   readonly gatherMs: number;
   readonly gatherEntries: number;
-  /** The longest time from a commit to the next synchronous one. */
+  /** The maximum time from a commit to the next synchronous commit. */
   readonly syncIntervalMs: number;
-  /** Pauses between attempts while the database is away: doubled each time, and half of each left to chance. */
+  /** Backoff while the database is unavailable. The pause doubles on each attempt, and half of it is random jitter. */
   readonly firstPauseMs: number;
   readonly longestPauseMs: number;
-  /** How often in a row a reachable server may refuse the same batch before this node gives up. */
+  /** How many times in a row a reachable server may reject the same batch before this node gives up. */
   readonly maxRefusals: number;
   /** How long `stop` may wait for the database. */
   readonly stopTimeoutMs: number;
-  /** The node's state and its database differ, or the database can never store what the state contains. Called once. */
+  /** Called once if the node's state and its database have diverged, or if the database can never store the state. */
   readonly onFatal: (error: Error) => void;
-  /** A synchronous commit covers everything up to this index: the log may forget it. */
+  /** Called when a synchronous commit covers everything up to this index, so the log may be compacted. */
   readonly onDurable: (index: number) => void;
   /** Called after each commit that contains entries. */
   readonly onBatch: (batch: WrittenBatch) => void;
   readonly log: PersisterLog;
   readonly clock: Pick<Clock, 'monotonic' | 'after'>;
-  /** Uniform in [0, 1). */
+  /** Returns a uniform random number in [0, 1). */
   readonly random: () => number;
 }
 
-/** Its timers keep the process alive, because there may be rows left to write at the end. */
+/** Unlike the system clock, its timers keep the process alive, because rows may remain to be written at shutdown. */
 const clock: PersisterOptions['clock'] = {
   monotonic: () => systemClock.monotonic(),
   after: (ms, work) => {
@@ -77,15 +77,15 @@ export const persisterDefaults = {
 } as const;
 
 export interface PersisterStatus {
-  /** The index up to which rows are visible to other connections. It can go back when the server crashes. */
+  /** The index up to which rows are visible to other connections. It can decrease if PostgreSQL crashes. */
   readonly flushedIndex: number;
-  /** The index that a synchronous commit covers. */
+  /** The highest index that a synchronous commit covers. */
   readonly durableIndex: number;
-  /** The number of applied entries in memory, because no synchronous commit covers them yet. */
+  /** The number of applied entries that are kept in memory because no synchronous commit covers them yet. */
   readonly pendingEntries: number;
   readonly pendingRows: number;
   readonly pendingBytes: number;
   readonly connected: boolean;
-  /** Why connecting or writing failed the last time; null after a commit. */
+  /** The most recent connection or write error. Null after a successful commit. */
   readonly lastError: string | null;
 }

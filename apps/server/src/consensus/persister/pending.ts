@@ -7,10 +7,10 @@ import type { Applied } from '../state-machine';
 import type { RowChange } from '../state/transaction';
 import type { TableDefinition } from '../state/table-definition';
 
-/** The memory of a kept row besides its text: the object, its place in the queue and small values. */
+/** The memory that a queued row uses apart from its strings: the object, its queue slot and small values. */
 const rowOverheadBytes = 400;
 
-/** Selects the rows to write from the applied changes, refuses those that cannot be stored, and counts their size. */
+/** Converts applied changes to rows to write, rejects rows that cannot be stored, and estimates their size. */
 export class PendingRows {
   readonly #tables: ReadonlyMap<string, PersisterTable>;
 
@@ -25,7 +25,7 @@ export class PendingRows {
     return { rows, bytes: rows.reduce((sum, pending) => sum + memoryOf(pending), rowOverheadBytes * applied.length) };
   }
 
-  /** Why the database could not store what these changes leave, or undefined. For the dry run of a command. */
+  /** Returns the reason why the database could not store these changes, or undefined. Used in a command's dry run. */
   refusal(changes: readonly RowChange[]): string | undefined {
     for (const { table, after } of changes) {
       const fault = after && unstorable(this.#table(table.name).layout, after);
@@ -37,14 +37,14 @@ export class PendingRows {
   #pending(change: RowChange): PendingRow {
     const table = this.#table(change.table.name);
     const row = change.after ?? change.before;
-    if (!row) throw new Error(`a change of ${table.name} holds no row`);
+    if (!row) throw new Error(`a change to ${table.name} has no row`);
     const fault = this.refusal([change]);
     if (fault !== undefined) {
       throw new Error(
-        `the state holds a row that no database can hold: ${fault}. The command should have been refused.`,
+        `the state contains a row that the database cannot store: ${fault}. The command should have been rejected.`,
       );
     }
-    // Each row of a history is written once, and many wait at the same time.
+    // History rows are written only once and many are queued at a time, so they need no key.
     const key = table.kind === 'history' ? '' : change.key;
     return { table, key, row, deleted: change.after === undefined };
   }
@@ -56,7 +56,7 @@ export class PendingRows {
   }
 }
 
-/** How much memory the row takes while it waits. */
+/** Estimates how much memory a queued row uses. */
 export function memoryOf({ table, row }: Pick<PendingRow, 'table' | 'row'>): number {
   let bytes = rowOverheadBytes;
   for (const { property, type } of table.layout.columns) {

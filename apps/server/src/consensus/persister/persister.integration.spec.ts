@@ -58,7 +58,7 @@ describe('Persister', () => {
     await node.persister.stop();
   });
 
-  it('lets two rows swap a unique value, and a row come back, in one transaction', async () => {
+  it('handles two rows swapping a unique value, and a row being recreated, in one transaction', async () => {
     const node = await PersistedNode.boot(dataSource);
     node.change(basics);
     await node.flush();
@@ -76,7 +76,7 @@ describe('Persister', () => {
     await node.persister.stop();
   });
 
-  it('deletes what a cascade deletes, and what moved away before it stays', async () => {
+  it('cascades a deletion but keeps rows that were moved to another parent first', async () => {
     const node = await PersistedNode.boot(dataSource);
     node.change(basics, {
       put: [
@@ -111,7 +111,7 @@ describe('Persister', () => {
     await node.persister.stop();
   });
 
-  it('keeps the outcomes of the exactly-once window and no older ones', async () => {
+  it('prunes outcomes that are older than the exactly-once window', async () => {
     const node = await PersistedNode.boot(dataSource, { windowLength: 10 });
     for (let n = 0; n < 25; n++) node.change({});
     await node.flush();
@@ -121,7 +121,7 @@ describe('Persister', () => {
     await node.persister.stop();
   });
 
-  it('commits synchronously within the interval, and says so', async () => {
+  it('commits synchronously within the interval and reports the durable index', async () => {
     const node = await PersistedNode.boot(dataSource, { syncIntervalMs: 30 });
     const index = node.change(basics);
     await eventually(() => node.durable.includes(index));
@@ -134,7 +134,7 @@ describe('Persister', () => {
     await node.persister.stop();
   });
 
-  it('keeps what it wrote until a synchronous commit was asked for', async () => {
+  it('keeps written rows in memory until a synchronous commit', async () => {
     const node = await PersistedNode.boot(dataSource, { syncIntervalMs: 3_600_000 });
     node.change({});
     await eventually(() => node.durable.length === 1);
@@ -147,7 +147,7 @@ describe('Persister', () => {
     await node.persister.stop();
   });
 
-  it('makes the log wait while the database takes nothing, and loses nothing', async () => {
+  it('applies backpressure while the database is stalled, and loses nothing', async () => {
     await dataSource.destroy();
     dataSource = await openedDataSource(database.url, { statementTimeoutMs: 2_000 });
     const node = await PersistedNode.boot(dataSource, { maxPendingRows: 30 });
@@ -172,7 +172,7 @@ describe('Persister', () => {
     await node.persister.stop();
   });
 
-  it('resumes after its connection was ended by somebody, again and again, without loss or repetition', async () => {
+  it('resumes without loss or duplicates when its connection is terminated repeatedly', async () => {
     const node = await PersistedNode.boot(dataSource, { gatherMs: 0 });
     node.change(basics);
     for (let n = 0; n < 400; n++) {
@@ -181,7 +181,8 @@ describe('Persister', () => {
         put: [['configs', aConfigRow('project-1', `key-${n % 17}`, { version: n })]],
         append: [['config_revisions', aRevisionRow('project-1', `key-${n % 17}`, n)]],
       });
-      if (n % 20 === 0) await eventually('it was connected', async () => (await endPersisterSessions()) || undefined);
+      if (n % 20 === 0)
+        await eventually('the persister is connected', async () => (await endPersisterSessions()) || undefined);
       await new Promise((resolve) => setImmediate(resolve));
     }
     await node.flush();
@@ -192,11 +193,11 @@ describe('Persister', () => {
     await node.persister.stop();
   });
 
-  it('waits for the transaction of a lost connection instead of writing beside it', async () => {
+  it("waits for a lost connection's transaction instead of writing concurrently", async () => {
     const node = await PersistedNode.boot(dataSource, { syncIntervalMs: 3_600_000 });
     node.change(basics);
     await node.flush();
-    const letGo = await holdRaftMeta(); // stands for the server's side of a connection that the node has given up
+    const letGo = await holdRaftMeta(); // The lock above simulates the server side of a connection that the node has abandoned.
     await endPersisterSessions();
     node.change({ put: [['users', aUserRow('user-1')]] });
     await new Promise((resolve) => setTimeout(resolve, 100));
@@ -207,34 +208,34 @@ describe('Persister', () => {
     await node.persister.stop();
   });
 
-  it('stops the node when somebody else moved the applied index', async () => {
+  it('halts the node when another process changes the applied index', async () => {
     const node = await PersistedNode.boot(dataSource);
     node.change(basics);
     await node.flush();
     await eventually(() => node.persister.status().durableIndex === 1);
     await dataSource.query('UPDATE raft_meta SET applied_index = 7');
     node.change({});
-    expect((await node.fatal).message).toMatch(/no longer stands at index 1.*another process writes to it/s);
+    expect((await node.fatal).message).toMatch(/no longer at index 1.*another process is writing to it/s);
     await expect(node.persister.waitForFlush(2)).rejects.toThrow('another process');
     await expect(node.persister.ready()).rejects.toThrow('another process');
     await node.persister.stop();
   });
 
-  it('stops the node when the database has fallen below what is kept', async () => {
+  it('halts the node when the database has lost rows that are no longer in memory', async () => {
     const node = await PersistedNode.boot(dataSource, { syncIntervalMs: 1 });
     const index = node.change(basics, {});
     await eventually(() => node.durable.includes(index));
     await dataSource.query('UPDATE raft_meta SET applied_index = 1');
     await endPersisterSessions();
-    expect((await node.fatal).message).toMatch(/fallen back to index 1, below 2.*starts again from its log/s);
+    expect((await node.fatal).message).toMatch(/rolled back to index 1, below 2.*recovers from its log/s);
   });
 
-  it('stops the node, naming table and rule but no value, when the database can never take a row', async () => {
+  it('halts the node when a row can never be stored, naming the table and constraint but no value', async () => {
     const node = await PersistedNode.boot(dataSource);
     await dataSource.query(`ALTER TABLE users ADD CONSTRAINT no_secret CHECK (password_hash <> 'secret')`);
     node.change({ put: [['users', aUserRow('user-1', { passwordHash: 'secret' })]] });
     const { message } = await node.fatal;
-    expect(message).toMatch(/does not take what the state holds.*SQLSTATE 23514, users, no_secret/);
+    expect(message).toMatch(/cannot store the state.*SQLSTATE 23514, users, no_secret/);
     expect(message).not.toContain('user-1@');
   });
 
@@ -248,14 +249,14 @@ describe('Persister', () => {
     await again.persister.stop();
   });
 
-  it('stops in time when the database does not answer; the next start goes on from the log', async () => {
+  it('stops within the timeout when the database hangs, and catches up from the log on the next start', async () => {
     const node = await PersistedNode.boot(dataSource, { stopTimeoutMs: 100 });
     const letGo = await holdRaftMeta();
     node.change(basics);
     const started = performance.now();
     await node.persister.stop();
-    expect(performance.now() - started).toBeLessThan(60_000); // a bound that hangs would break, not a measurement
-    expect(node.warnings.join()).toContain('the log has the rest');
+    expect(performance.now() - started).toBeLessThan(60_000); // This only detects a hang.
+    expect(node.warnings.join()).toContain('the rest is in the log');
     await letGo();
     const again = await PersistedNode.boot(dataSource, {}, node.entries);
     await again.flush();
@@ -264,7 +265,7 @@ describe('Persister', () => {
     await again.persister.stop();
   });
 
-  it('refuses entries out of order', async () => {
+  it('rejects entries that are out of order', async () => {
     const node = await PersistedNode.boot(dataSource);
     node.change({});
     expect(() => node.persister.enqueue([], node.machine.position, '{}')).not.toThrow();

@@ -19,12 +19,11 @@ const stoppedError = (): Error => new Error('the persister has stopped');
 type RequiredOptions = 'windowLength' | 'onFatal' | 'onDurable' | 'log';
 
 /**
- * Copies what the state machine did into this node's PostgreSQL, in order, in bulk, and exactly once.
- *
- * Commits are asynchronous, so a crash of the server takes the newest with it. Therefore rows stay in memory until a
- * synchronous commit covers them, and every new connection first asks where the database stands and goes on from there.
- * Not even a commit whose answer was lost is written twice: each transaction moves the applied index from the value
- * that this node left.
+ * Writes the state machine's changes to this node's PostgreSQL database: in order, in batches, and exactly once.
+ * Commits are asynchronous, so a PostgreSQL crash loses the most recent ones. Rows therefore stay in memory until a
+ * synchronous commit covers them, and every new connection first reads the database's applied index and resumes from
+ * there. Even a commit whose acknowledgement was lost is not written twice, because each transaction advances the
+ * applied index only from the value that this node expects.
  */
 export class Persister {
   readonly #options: PersisterOptions;
@@ -32,18 +31,20 @@ export class Persister {
   readonly #queue = new PersisterQueue();
   readonly #flushed = new IndexWaiters();
   readonly #alarm: Alarm;
-  /** Ends the pause in which a batch grows. */
+  /** Cuts short the wait for a batch to accumulate. */
   readonly #wanted: Alarm;
   readonly #spaceFreed = new ConditionVariable();
   readonly #stall: StallTimer;
   #session: DatabaseSession | undefined;
-  /** True once the session knows the database's position. Then other connections see everything up to `sentIndex`. */
+  /**
+   * True once the session has read the database's position. Other connections then see everything up to `sentIndex`.
+   */
   #hasResumed = false;
   #running: Promise<void> | undefined;
   #durableIndex = 0;
-  /** Asynchronous commits of the last process may be lost too, so the first commit is synchronous. */
+  /** The previous process's asynchronous commits could still be lost, so the first commit is synchronous. */
   #lastSyncMs = -Infinity;
-  /** The time since which unsent rows have been collected. */
+  /** When the current batch of unsent rows started to accumulate. */
   #gatheringSinceMs = -Infinity;
   #syncWanted = false;
   readonly #retries: PersisterRetries;
@@ -67,21 +68,23 @@ export class Persister {
     this.#batchRows = this.#options.maxBatchRows;
   }
 
-  /** Continues from the position at which the state was restored from this database. */
+  /** Starts writing from the position at which the state was restored from this database. */
   start(position: StatePosition): void {
     this.#queue.startAt(position.index);
     this.#running = this.#run();
   }
 
   /**
-   * Takes the changes of the next entries. If it throws, it has taken none: a row can never be stored, and the node
-   * must stop. `position` is that of the state after the last entry.
+   * Queues the changes of the next entries. `position` is the state's position after the last entry. Throws without
+   * queuing anything if a row can never be stored, in which case the node must halt.
    */
   enqueue(applied: readonly Applied[], position: StatePosition, membership: string): void {
     if (applied.length === 0) return;
     const next = this.#queue.lastIndex + 1;
     if (applied[0]?.index !== next || position.index !== next + applied.length - 1) {
-      throw new Error(`the persister was given index ${applied[0]?.index} to ${position.index} instead of ${next}`);
+      throw new Error(
+        `the persister received indexes ${applied[0]?.index} to ${position.index} instead of ${next} onward`,
+      );
     }
     if (this.#queue.unsentEntries === 0) this.#gatheringSinceMs = this.#options.clock.monotonic();
     this.#queue.push({ position, membership, entries: applied.length, ...this.#rows.of(applied) });
@@ -89,12 +92,15 @@ export class Persister {
     this.#alarm.ring();
   }
 
-  /** Why the database could not store the changes of a command, which then must not be proposed; else undefined. */
+  /**
+   * Returns the reason why the database could not store a command's changes, or undefined. Such a command must not be
+   * proposed.
+   */
   refusal(changes: readonly RowChange[]): string | undefined {
     return this.#rows.refusal(changes);
   }
 
-  /** Resolves while there is room for more; otherwise as soon as the database has taken enough. */
+  /** Resolves immediately if the queue has room, or otherwise once enough of it has been written. */
   ready(): Promise<void> {
     if (this.#failure) return Promise.reject(this.#failure);
     if (!this.#isFull()) return Promise.resolve();
@@ -105,21 +111,21 @@ export class Persister {
   }
 
   /**
-   * The database accepts nothing, and half of the room for waiting changes is used. Further proposals might have to
-   * wait for the database, and reads behind them too. The other half is for entries that are already in the log.
+   * True if the database is stalled and the queue is half full. Further proposals could then block on the database, and
+   * so could the reads behind them. The other half is reserved for entries that are already in the log.
    */
   get isBlocked(): boolean {
     return this.#isFull(0.5) && this.#stall.ms > this.#options.blockedAfterMs;
   }
 
-  /** How long the database has accepted none of the waiting rows, or was unavailable. */
+  /** How long the database has been unavailable or has accepted none of the queued rows. */
   get stalledMs(): number {
     return this.#stall.ms;
   }
 
   /**
-   * Resolves when every other connection sees the changes up to `index`; rejects with the signal's reason. Without a
-   * session nobody knows what a crash has left, so all callers wait for the next one.
+   * Resolves when the changes up to `index` are visible to every other connection, or rejects with the signal's reason.
+   * While disconnected, it is unknown what survived a crash, so all callers wait for the next connection.
    */
   waitForFlush(index: number, signal?: AbortSignal): Promise<void> {
     if (this.#failure) return Promise.reject(this.#failure);
@@ -129,7 +135,7 @@ export class Persister {
     return this.#flushed.wait(index, signal);
   }
 
-  /** Asks for a synchronous commit now instead of at the end of the interval. */
+  /** Requests a synchronous commit now, rather than at the end of the interval. */
   sync(): void {
     this.#syncWanted = true;
     this.#alarm.ring();
@@ -148,7 +154,7 @@ export class Persister {
     };
   }
 
-  /** Writes the remaining rows and commits synchronously. Gives up after a while, because the log has them too. */
+  /** Writes the remaining rows and commits synchronously. Gives up after a timeout, because the log has them too. */
   async stop(): Promise<void> {
     this.#stopping = true;
     this.#alarm.ring();
@@ -162,7 +168,7 @@ export class Persister {
     const { lastIndex } = this.#queue;
     if (!this.#failure && this.#durableIndex < lastIndex) {
       this.#options.log.warn(
-        `stopped with the database safe up to ${this.#durableIndex} of ${lastIndex}; the log has the rest`,
+        `stopped with the database durable up to index ${this.#durableIndex} of ${lastIndex}; the rest is in the log`,
       );
     }
     this.#flushed.fail(stoppedError());
@@ -181,7 +187,7 @@ export class Persister {
     this.#session?.close();
   }
 
-  /** Resolves with true when everything is written and the persister is stopping. */
+  /** Resolves with true once the persister is stopping and everything has been written. */
   async #writeUntilStopped(session: DatabaseSession): Promise<boolean> {
     while (!this.#cut) {
       if (session.lost) throw session.lost;
@@ -208,7 +214,7 @@ export class Persister {
     return false;
   }
 
-  /** Lets a batch grow: the cost of a transaction is its round trips, not its rows. */
+  /** Waits for a batch to accumulate, because round trips cost more than rows. */
   async #gather(): Promise<void> {
     const { gatherMs, gatherEntries, clock } = this.#options;
     const [unsent, pauseMs] = [this.#queue.unsentEntries, this.#gatheringSinceMs + gatherMs - clock.monotonic()];
@@ -223,14 +229,14 @@ export class Persister {
     if (index === undefined || index > this.#queue.lastIndex) throw new ForeignWriteError(this.#queue.sentIndex);
     if (index < this.#queue.floor) {
       throw new Error(
-        `the database has fallen back to index ${index}, below ${this.#queue.floor}, from where on this node keeps what it wrote: ` +
-          'this node stops, and starts again from its log',
+        `the database has rolled back to index ${index}, below ${this.#queue.floor}, the oldest index that this ` +
+          'node can rewrite from memory: this node will stop, and recovers from its log on restart',
       );
     }
     const before = this.#queue.sentIndex;
     if (!this.#queue.resumeAfter(index)) throw new ForeignWriteError(before);
     if (index < before)
-      this.#options.log.warn(`the database lost the entries ${index + 1} to ${before}; they are written again`);
+      this.#options.log.warn(`the database lost entries ${index + 1} to ${before}; writing them again`);
     this.#hasResumed = true;
     if (this.#queue.entries === 0) this.#stall.end(false);
     this.#flushed.resolveUpTo(index);
@@ -256,7 +262,7 @@ export class Persister {
     else this.#spaceFreed.notifyAll();
   }
 
-  /** Milliseconds until a synchronous commit is due; undefined when everything sent is durable already. */
+  /** Returns the milliseconds until a synchronous commit is due, or undefined if everything is already durable. */
   #untilSync(): number | undefined {
     if (this.#queue.unsentEntries === 0 && this.#durableIndex === this.#queue.sentIndex) return undefined;
     if (this.#syncWanted || this.#stopping) return 0;
@@ -282,9 +288,9 @@ export class Persister {
     if (lasting) return this.#fail(lasting);
     const text = errorText(error);
     if (this.#lastError !== text)
-      this.#options.log.warn(`the database is away, what is applied waits in memory: ${text}`);
+      this.#options.log.warn(`database is unavailable, buffering applied changes in memory: ${text}`);
     this.#lastError = text;
-    // After a time-out, smaller batches may succeed.
+    // After a timeout, a smaller batch may succeed.
     this.#batchRows = Math.max(1, Math.floor(this.#batchRows / 2));
     await this.#retries.pause();
   }
@@ -292,7 +298,7 @@ export class Persister {
   #fail(error: Error): void {
     this.#failure = error;
     this.#lastError = errorText(error);
-    this.#options.log.error(`this node stops writing to its database: ${this.#lastError}`);
+    this.#options.log.error(`this node has stopped writing to its database: ${this.#lastError}`);
     this.#flushed.fail(error);
     this.#spaceFreed.notifyAll();
     this.#options.onFatal(error);

@@ -3,14 +3,14 @@ import type { StatePosition } from '../state-machine';
 
 export interface PendingRow {
   readonly table: PersisterTable;
-  /** Empty for a row of a history. */
+  /** Empty for a history row. */
   readonly key: string;
-  /** The row to write, or the one to delete. */
+  /** The row to write or delete. */
   readonly row: object;
   readonly deleted: boolean;
 }
 
-/** The changes of entries that were applied in one step, and are written together or not at all. */
+/** The changes of entries that were applied together. They are written atomically. */
 export interface PendingGroup {
   readonly position: StatePosition;
   readonly membership: string;
@@ -20,11 +20,11 @@ export interface PendingGroup {
 }
 
 /**
- * Everything that was applied and that no synchronous commit covers yet, in order. A mark divides what has been
- * committed asynchronously, and may be lost with the server's memory, from what has not been sent.
+ * An ordered queue of applied changes that no synchronous commit covers yet. A cursor separates the changes that were
+ * committed asynchronously, and could be lost in a PostgreSQL crash, from those that have not been sent.
  */
 export class PersisterQueue {
-  /** The index below which nothing is kept. */
+  /** The queue holds only changes after this index. */
   #floor = 0;
   #groups: PendingGroup[] = [];
   #sent = 0;
@@ -69,7 +69,7 @@ export class PersisterQueue {
     this.#count(group, 1);
   }
 
-  /** The next groups to send: at least one, as long as there is one, and no more than the limits allow. */
+  /** Returns the next groups to send, within the limits. Returns at least one if any is unsent. */
   next(maxRows: number, maxBytes: number): readonly PendingGroup[] {
     let rows = 0;
     let bytes = 0;
@@ -86,7 +86,7 @@ export class PersisterQueue {
     this.#sent += groups.length;
   }
 
-  /** A synchronous commit covers everything that was sent. */
+  /** Drops the sent groups. Call this once a synchronous commit covers them. */
   forgetSent(): void {
     const forgotten = this.#groups.slice(0, this.#sent);
     this.#floor = this.sentIndex;
@@ -95,7 +95,7 @@ export class PersisterQueue {
     for (const group of forgotten) this.#count(group, -1);
   }
 
-  /** Continues sending after `index`; false if no transaction of this node has ended there. */
+  /** Resumes sending after `index`. Returns false if none of this node's transactions ended at that index. */
   resumeAfter(index: number): boolean {
     const at = this.#groups.findIndex((group) => group.position.index > index);
     const sent = at === -1 ? this.#groups.length : at;

@@ -1,6 +1,6 @@
 import { StallTimer } from './stall-timer';
 
-describe('how long a database has taken nothing', () => {
+describe('StallTimer', () => {
   let now: number;
   let stall: StallTimer;
   beforeEach(() => {
@@ -8,12 +8,12 @@ describe('how long a database has taken nothing', () => {
     stall = new StallTimer({ monotonic: () => now });
   });
 
-  it('is none as long as nothing waits', () => {
+  it('is zero while nothing is waiting', () => {
     now += 60_000;
     expect(stall.ms).toBe(0);
   });
 
-  it('counts from what has waited longest', () => {
+  it('measures from the oldest waiting write', () => {
     stall.begin();
     now += 300;
     stall.begin();
@@ -21,7 +21,7 @@ describe('how long a database has taken nothing', () => {
     expect(stall.ms).toBe(500);
   });
 
-  it('is over with whatever the database takes, and counts anew for what is left', () => {
+  it('resets when the database accepts a write, and restarts if more is waiting', () => {
     stall.begin();
     now += 500;
     stall.end(true);

@@ -1,6 +1,6 @@
 import type { Clock } from '@config-guardian/raft-node';
 
-/** Measures how long the database has accepted nothing, although rows are waiting or the connection is lost. */
+/** Measures how long the database has made no progress while rows are waiting or the connection is down. */
 export class StallTimer {
   #since: number | undefined;
 
@@ -10,12 +10,12 @@ export class StallTimer {
     return this.#since === undefined ? 0 : this.clock.monotonic() - this.#since;
   }
 
-  /** Starts measuring when something begins to wait. Does nothing if it is running already. */
+  /** Starts the timer, unless it is already running. */
   begin(): void {
     this.#since ??= this.clock.monotonic();
   }
 
-  /** Stops or restarts measuring, because the database has accepted something or is available again. */
+  /** Stops the timer after the database has made progress, or restarts it if more is waiting. */
   end(isMoreWaiting: boolean): void {
     this.#since = isMoreWaiting ? this.clock.monotonic() : undefined;
   }

@@ -7,7 +7,7 @@ import { aProjectRow, aRevisionRow, aUserRow } from '../../../../../test/support
 import { databaseRows, stateRows } from '../../../../../test/support/state-rows';
 import { maxIndexedBytes } from '../state/table-definition';
 
-/** Any text that the persister accepts. Characters with a meaning in array and string literals are frequent. */
+/** Generates strings that the persister accepts, with many characters that are special in array and string literals. */
 const storableText = (maxLength: number): fc.Arbitrary<string> =>
   fc
     .array(
@@ -40,14 +40,14 @@ const storableText = (maxLength: number): fc.Arbitrary<string> =>
     .map((parts) => parts.join('').replaceAll('\u0000', '').slice(0, maxLength))
     .filter((text) => !/\p{Surrogate}/u.test(text));
 
-/** PostgreSQL compresses indexed texts, so only random text shows how long one may be. */
+/** PostgreSQL compresses indexed strings, so only random data tests the real length limit. */
 function incompressible(length: number): string {
   let seed = 1;
   const next = (): number => (seed = (seed * 48_271) % 2_147_483_647);
   return Array.from({ length }, () => String.fromCharCode(33 + (next() % 94))).join('');
 }
 
-describe('What the persister accepts, PostgreSQL takes', () => {
+describe('rows that the persister accepts', () => {
   let database: TestDatabase;
   let dataSource: DataSource;
   let node: PersistedNode;
@@ -64,7 +64,7 @@ describe('What the persister accepts, PostgreSQL takes', () => {
     await database.drop();
   });
 
-  it('whatever text, number, moment and null a row holds', async () => {
+  it('are stored exactly, for any string, number, timestamp or null', async () => {
     let made = 0;
     const nullable = fc.option(storableText(60));
     const moment = fc
@@ -101,7 +101,7 @@ describe('What the persister accepts, PostgreSQL takes', () => {
     expect(revisions).toHaveLength(made);
   });
 
-  it('the longest indexed texts there may be, though they cannot be compressed', async () => {
+  it('are stored with indexed strings of the maximum length, even if incompressible', async () => {
     const noise = incompressible(maxIndexedBytes);
     node.change({
       put: [
@@ -115,7 +115,7 @@ describe('What the persister accepts, PostgreSQL takes', () => {
   });
 });
 
-describe('What PostgreSQL cannot take, the persister refuses before it is queued', () => {
+describe('rows that PostgreSQL cannot store', () => {
   let database: TestDatabase;
   let dataSource: DataSource;
 
@@ -132,14 +132,18 @@ describe('What PostgreSQL cannot take, the persister refuses before it is queued
   const noise = incompressible(9_000);
 
   it.each([
-    ['NUL in a text', { name: 'a\u0000b' }, /users.name holds NUL/],
-    ['a lone high surrogate', { name: 'a\ud800' }, /users.name holds a lone surrogate/],
-    ['a lone low surrogate', { name: '\udc00a' }, /users.name holds a lone surrogate/],
-    ['null where there must be a value', { passwordHash: null }, /users.password_hash is null/],
-    ['a value of another kind', { isAdmin: 'yes' }, /users.is_admin is no boolean/],
-    ['a moment beyond the year 9999', { createdAt: '+010000-01-01T00:00:00.000Z' }, /users.created_at is no moment/],
+    ['NUL in a string', { name: 'a\u0000b' }, /users.name contains NUL/],
+    ['a lone high surrogate', { name: 'a\ud800' }, /users.name contains a lone surrogate/],
+    ['a lone low surrogate', { name: '\udc00a' }, /users.name contains a lone surrogate/],
+    ['null in a required column', { passwordHash: null }, /users.password_hash is null/],
+    ['a value of the wrong type', { isAdmin: 'yes' }, /users.is_admin is not a boolean/],
+    [
+      'a timestamp after the year 9999',
+      { createdAt: '+010000-01-01T00:00:00.000Z' },
+      /users.created_at is not an RFC 3339 timestamp/,
+    ],
     ['a missing value', { passwordHash: undefined }, /users.password_hash is null/],
-  ])('%s', async (_what, more, message) => {
+  ])('are rejected before being queued: %s', async (_what, more, message) => {
     await dataSource.query('TRUNCATE users, audit_records, command_outcomes, raft_meta CASCADE');
     const node = await PersistedNode.boot(dataSource);
     expect(() => node.change({ put: [['users', aUserRow('user-1', more)]] })).toThrow(message);
@@ -147,7 +151,7 @@ describe('What PostgreSQL cannot take, the persister refuses before it is queued
     await node.persister.stop();
   });
 
-  it('9 kB in an indexed column of a history; in a current table the command itself is rejected', async () => {
+  it('include a 9 kB indexed value, which fails the command for a current table and throws for a history table', async () => {
     await dataSource.query('TRUNCATE users, audit_records, command_outcomes, raft_meta CASCADE');
     const node = await PersistedNode.boot(dataSource);
     const rejected = node.change({ put: [['users', aUserRow('user-1', { email: noise })]] });
@@ -157,7 +161,7 @@ describe('What PostgreSQL cannot take, the persister refuses before it is queued
     await node.persister.stop();
   });
 
-  it('because PostgreSQL refuses NUL and long keys, and changes a lone surrogate without a word', async () => {
+  it('cannot be left to PostgreSQL, which rejects NUL and long keys and silently replaces a lone surrogate', async () => {
     const sent = (value: string) =>
       dataSource.query<{ value: string }[]>('SELECT * FROM unnest($1::text[]) AS value', [[value]]);
     await expect(sent('a\u0000')).rejects.toMatchObject({ code: '22021' });

@@ -6,8 +6,8 @@ import { isTooLongToIndex, maxIndexedBytes } from '../state/table-definition';
 const maxIdentityLength = 1000;
 
 /**
- * The last check before the log: PostgreSQL must be able to store every string of a command, or the persister of each
- * node would fail on the same row for ever. The API has already refused such input with a proper error.
+ * The last check before the log. PostgreSQL must be able to store every string in a command, or every node's persister
+ * would fail on the same row forever. The API has already rejected such input with a proper error.
  */
 export function requireStorable(envelope: Envelope): void {
   for (const text of [
@@ -17,7 +17,7 @@ export function requireStorable(envelope: Envelope): void {
     envelope.actor ?? '',
     envelope.trace ?? '',
   ]) {
-    if (text.length > maxIdentityLength) throw new Error('a member of the envelope is too long');
+    if (text.length > maxIdentityLength) throw new Error('an envelope field is too long');
     requireText(text);
   }
   walk(envelope.payload);
@@ -32,21 +32,21 @@ function walk(value: unknown): void {
       walk(member);
     }
   } else if (typeof value === 'number' && !Number.isFinite(value))
-    throw new Error('a command holds a number that JSON cannot carry');
+    throw new Error('the command contains a number that JSON cannot represent');
 }
 
 function requireText(text: string): void {
-  if (text.includes('\0') || !text.isWellFormed()) throw new Error('a command holds a NUL or a lone surrogate');
+  if (text.includes('\0') || !text.isWellFormed()) throw new Error('the command contains a NUL or a lone surrogate');
 }
 
 const largestInteger = 2 ** 31 - 1;
-/** RFC 3339 with milliseconds; JavaScript writes years past 9999 longer, and PostgreSQL does not read those. */
+/** RFC 3339 with milliseconds. JavaScript uses a longer format for years after 9999, which PostgreSQL cannot parse. */
 const moment = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/;
 
 /**
- * Why PostgreSQL cannot store exactly this row; undefined if it can. The database has to accept whatever `apply`
- * accepts, or every node fails on the same row for ever. A lone surrogate would even be silently stored as another
- * character.
+ * Returns the reason why PostgreSQL cannot store this row exactly, or undefined. The database must accept whatever
+ * `apply` accepts, or every node fails on the same row forever. A lone surrogate would even be silently stored as a
+ * different character.
  */
 export function unstorable(layout: TableLayout, row: object): string | undefined {
   const values = row as Readonly<Record<string, unknown>>;
@@ -61,22 +61,22 @@ function faultOf(column: LayoutColumn, value: unknown): string | undefined {
   if (value === null || value === undefined) return column.nullable ? undefined : 'is null';
   switch (column.type) {
     case 'text':
-      return typeof value === 'string' ? textFault(value, column.indexed) : 'is no text';
+      return typeof value === 'string' ? textFault(value, column.indexed) : 'is not a string';
     case 'integer':
       return Number.isInteger(value) && Math.abs(value as number) <= largestInteger
         ? undefined
-        : 'is no 32-bit integer';
+        : 'is not a 32-bit integer';
     case 'bigint':
-      return Number.isSafeInteger(value) ? undefined : 'is no safe integer';
+      return Number.isSafeInteger(value) ? undefined : 'is not a safe integer';
     case 'boolean':
-      return typeof value === 'boolean' ? undefined : 'is no boolean';
+      return typeof value === 'boolean' ? undefined : 'is not a boolean';
     default:
-      return typeof value === 'string' && moment.test(value) ? undefined : 'is no moment in RFC 3339';
+      return typeof value === 'string' && moment.test(value) ? undefined : 'is not an RFC 3339 timestamp';
   }
 }
 
 function textFault(text: string, indexed: boolean): string | undefined {
-  if (text.includes('\u0000')) return 'holds NUL';
-  if (!text.isWellFormed()) return 'holds a lone surrogate';
+  if (text.includes('\u0000')) return 'contains NUL';
+  if (!text.isWellFormed()) return 'contains a lone surrogate';
   return indexed && isTooLongToIndex(text) ? `is indexed and longer than ${maxIndexedBytes} bytes` : undefined;
 }

@@ -2,15 +2,15 @@ import type { LayoutColumn, TableLayout } from '../../database/table-layout';
 import { quote } from '../../database/table-layout';
 import { textArray } from './text-array';
 
-/** A statement over a whole set of rows: one array for each column. */
+/** A bulk statement, with one array parameter per column. */
 export interface SetStatement {
   readonly text: string;
   readonly values: readonly (string | Buffer)[];
 }
 
-/** How the rows of one table are written set by set. The text of each statement is made once. */
+/** Builds bulk statements for one table. Each statement's SQL is generated once. */
 export class PersisterTable {
-  /** Long texts come last, because the driver copies all before them whenever its buffer has to grow. */
+  /** Long strings come last, because the driver copies everything before them whenever its buffer grows. */
   readonly #columns: readonly LayoutColumn[];
   readonly #upsert: string;
   readonly #insert: string;
@@ -39,13 +39,15 @@ export class PersisterTable {
     return this.layout.name;
   }
 
-  /** If a history row exists already, somebody else wrote it. That must fail, not be overwritten. */
+  /**
+   * History rows are inserted, never upserted: an existing row means that another process wrote it, which must fail.
+   */
   write(rows: readonly object[]): SetStatement {
     const text = this.kind === 'history' ? this.#insert : this.#upsert;
     return { text, values: this.#columns.map((column) => arrayOf(column, rows)) };
   }
 
-  /** For rows that may already exist with the same values, because the history comes from two sources. */
+  /** Skips rows that already exist. Used when the same history can arrive from two sources. */
   writeMissing(rows: readonly object[]): SetStatement {
     return { ...this.write(rows), text: `${this.#insert} ON CONFLICT DO NOTHING` };
   }
@@ -60,7 +62,7 @@ const mayBeLong = ({ type, indexed }: LayoutColumn): boolean => type === 'text' 
 const arraysOf = (columns: readonly LayoutColumn[]): string =>
   columns.map(({ type }, at) => `$${at + 1}::${type}[]`).join(', ');
 
-/** Only texts need escaping. PostgreSQL parses the text form of all other values. */
+/** Only strings need escaping. PostgreSQL parses all other values from their text form. */
 function arrayOf({ property, toDatabase, type }: LayoutColumn, rows: readonly object[]): string | Buffer {
   const elements = rows.map((row) => {
     const held = (row as Readonly<Record<string, unknown>>)[property];

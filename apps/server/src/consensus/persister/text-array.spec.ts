@@ -1,14 +1,14 @@
 import { textArray } from './text-array';
 
-describe('a text array for PostgreSQL', () => {
-  it('has a header, and each element with its length in bytes', () => {
+describe('textArray', () => {
+  it('encodes a header, then each element prefixed with its byte length', () => {
     expect(textArray(['a"\\', null, '', 'ü😀']).toString('hex')).toBe(
       [
         '00000001', // one dimension
-        '00000001', // with NULLs
-        '00000019', // of text
+        '00000001', // has NULLs
+        '00000019', // element type: text
         '00000004', // four elements
-        '00000001', // the first is number 1
+        '00000001', // lower bound: 1
         '00000003',
         '61225c',
         'ffffffff',

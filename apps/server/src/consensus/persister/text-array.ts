@@ -3,8 +3,8 @@ const headerBytes = 20;
 const lengthBytes = 4;
 
 /**
- * A `text[]` in PostgreSQL's binary form: a header (dimensions, whether there are NULLs, the type, the size, the lower
- * bound), then each element with its length in bytes, -1 for NULL. Nothing has to be escaped, as JSON would be.
+ * Encodes a `text[]` in PostgreSQL's binary format, which needs no escaping. A header (dimensions, NULL flag, element
+ * type, size, lower bound) is followed by each element, prefixed with its byte length or -1 for NULL.
  */
 export function textArray(values: readonly (string | null)[]): Buffer {
   const lengths = values.map((value) => (value === null ? -1 : Buffer.byteLength(value)));

@@ -1,6 +1,6 @@
 import type { Clock } from '@config-guardian/raft-node';
 
-/** Callers that wait for a condition, and continue all at once. */
+/** Lets callers wait for a condition, and wakes them all together. */
 export class ConditionVariable {
   #promise: Promise<void> | undefined;
   #resolve: (() => void) | undefined;
@@ -15,7 +15,7 @@ export class ConditionVariable {
   }
 }
 
-/** Wakes a single loop that sleeps until there is work, or for a certain time. */
+/** Lets a single loop sleep until there is work or a timeout expires. */
 export class Alarm {
   #rung = false;
   #wake: (() => void) | undefined;
@@ -39,7 +39,7 @@ export class Alarm {
   }
 }
 
-/** Resolves when the work is done, or at the latest after the time limit. */
+/** Resolves when the work is done or the timeout expires, whichever comes first. */
 export async function orTimeout(
   work: Promise<void> | undefined,
   ms: number,

@@ -13,7 +13,7 @@ import { SharedState } from './shared-state';
 
 const clusterId = 'cluster';
 
-/** A replica on a log that never fails. */
+/** A replica whose log never fails. */
 class Replica {
   readonly fatal: Error[] = [];
   readonly behind: string[] = [];
@@ -48,7 +48,7 @@ class Replica {
   }
 }
 
-describe('the tables that replicas share', () => {
+describe('LeasedPersister', () => {
   let database: TestDatabase;
   let sources: DataSource[];
   let replicas: Replica[];
@@ -82,7 +82,7 @@ describe('the tables that replicas share', () => {
     expect([one.fatal, two.fatal, one.behind, two.behind]).toEqual([[], [], [], []]);
   };
 
-  it('are written by whoever holds the lease, and the others learn of it', async () => {
+  it('writes from the lease holder, and other replicas see the progress', async () => {
     const [one, two] = both();
     one.lead(true);
     const some = entries(3);
@@ -92,7 +92,7 @@ describe('the tables that replicas share', () => {
     await expectWhole();
   });
 
-  it('are taken over where the former writer left them, also in the middle of a step', async () => {
+  it('resumes where the previous writer stopped, even in the middle of a step', async () => {
     const [one, two] = both();
     one.lead(true);
     const [first, second, third] = entries(3) as [CommittedEntry, CommittedEntry, CommittedEntry];
@@ -106,7 +106,7 @@ describe('the tables that replicas share', () => {
     await expectWhole();
   });
 
-  it('hold everything once when two replicas think that they hold the lease', async () => {
+  it('writes everything exactly once when two replicas believe that they hold the lease', async () => {
     for (const replica of replicas) replica.lead(true);
     for (let round = 0; round < 40; round += 1) {
       const some = entries(1 + (round % 5));
@@ -116,7 +116,7 @@ describe('the tables that replicas share', () => {
     await expectWhole();
   });
 
-  it('are written again from a new connection when another server is the primary', async () => {
+  it('reconnects and continues after the primary changes', async () => {
     const [one, two] = both();
     one.lead(true);
     for (let round = 0; round < 5; round += 1) {
@@ -128,7 +128,7 @@ describe('the tables that replicas share', () => {
     await expectWhole();
   });
 
-  it('are waited for until the state is loaded again, and those who wait are told to come back', async () => {
+  it('rejects waiters with a retryable error when it stops for a state reload', async () => {
     const [one] = both();
     one.state.apply(entries(1));
     const before = one.state.waitForFlush(index);
@@ -138,17 +138,17 @@ describe('the tables that replicas share', () => {
     await expect(one.state.waitForFlush(index)).rejects.toMatchObject({ code: 'not-ready' });
   });
 
-  it('are loaded again by a writer that no longer has what they lack', async () => {
+  it('reloads the state if the tables lack rows that the writer no longer has', async () => {
     const [one] = both();
     one.lead(true);
     const some = entries(2);
     for (const { state } of replicas) state.apply(some);
     await one.state.waitForFlush(index);
-    await eventually('it forgets what is safe', () => one.state.persister.status().pendingEntries === 0);
+    await eventually('durable entries are released', () => one.state.persister.status().pendingEntries === 0);
     one.lead(false);
     await sources[1]?.query('UPDATE raft_meta SET applied_index = applied_index - 1');
     one.lead(true);
-    await eventually('it notices', () => one.behind[0]);
-    expect(one.behind).toEqual([expect.stringMatching(/^the tables have fallen back to index \d+, below \d+$/)]);
+    await eventually('the replica notices', () => one.behind[0]);
+    expect(one.behind).toEqual([expect.stringMatching(/^the tables have rolled back to index \d+, below \d+$/)]);
   });
 });

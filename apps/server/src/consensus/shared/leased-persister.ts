@@ -18,14 +18,14 @@ export interface LeasedPersisterOptions extends Pick<
   PersisterOptions,
   'windowLength' | 'onFatal' | 'onDurable' | 'log'
 > {
-  /** Whether this replica writes the tables now. Call `wake` after each change. */
+  /** Whether this replica is currently the writer. Call `wake` whenever this changes. */
   readonly holdsLease: () => boolean;
-  /** Called when this replica cannot continue from the position of the tables, and has to load its state again. */
+  /** Called when this replica cannot continue from the tables' position and must reload its state. */
   readonly onBehind: (reason: string) => void;
   readonly onBatch?: PersisterOptions['onBatch'];
 }
 
-/** Entries that were applied in one step. */
+/** Entries that were applied together. */
 interface Step {
   readonly applied: readonly Applied[];
   readonly position: StatePosition;
@@ -33,20 +33,19 @@ interface Step {
   readonly bytes: number;
 }
 
-/** Batches grow for a shorter time than elsewhere, because readers of history on other replicas wait for them. */
+/** Shorter than the default, because history reads on other replicas wait for these batches. */
 const gatherMs = 50;
 const pollIntervalMs = 1_000;
-/** The interval while somebody waits for the tables. */
+/** The poll interval while a caller is waiting for the tables. */
 const awaitedPollIntervalMs = 20;
 const retryMs = 100;
 
 /**
- * Writes the tables that all replicas share, while this one holds the lease. Every replica keeps what it has applied
- * until the tables contain it and a standby has confirmed that. So the next holder of the lease can continue at once
- * from the position of the tables.
- *
- * It does no harm if two replicas think that they hold the lease. Each transaction moves the position of the tables
- * from the one that its writer knows, so only one succeeds, and both would write the same.
+ * Writes the shared tables while this replica holds the lease. Every replica keeps its applied changes until the tables
+ * contain them and a standby has confirmed that, so the next lease holder can resume immediately from the tables'
+ * position.
+ * It is safe for two replicas to believe that they hold the lease. Each transaction advances the tables only from the
+ * position that its writer expects, so only one succeeds, and both would have written the same rows.
  */
 export class LeasedPersister {
   readonly #rows: PendingRows;
@@ -57,11 +56,11 @@ export class LeasedPersister {
   /** Steps after this index are kept. */
   #floor = 0;
   #bytes = 0;
-  /** The position of the tables when they were last read or written. */
+  /** The tables' position when they were last read or written. */
   #seenIndex = 0;
   #writer: Persister | undefined;
   #cutWriter: ((reason: Error) => void) | undefined;
-  /** The index up to which the writer has received everything. */
+  /** The highest index that has been passed to the writer. */
   #givenIndex = 0;
   #session: DatabaseSession | undefined;
   #running: Promise<void> | undefined;
@@ -76,7 +75,7 @@ export class LeasedPersister {
     this.#rows = new PendingRows(dataSource, tables);
   }
 
-  /** Continues from the position at which the state was loaded. */
+  /** Starts from the position at which the state was loaded. */
   start({ index }: StatePosition): void {
     this.#floor = this.#seenIndex = index;
     this.#running = this.#run();
@@ -84,7 +83,7 @@ export class LeasedPersister {
 
   enqueue(applied: readonly Applied[], position: StatePosition, membership: string): void {
     if (applied.length === 0) return;
-    // The writer measures the size itself, and refuses what cannot be stored.
+    // A writer measures the size and rejects unstorable rows itself.
     const bytes = this.#writer ? 0 : this.#rows.of(applied).bytes;
     const step = { applied, position, membership, bytes };
     this.#steps.push(step);
@@ -101,7 +100,7 @@ export class LeasedPersister {
     if (this.#isFull(1)) await this.#spaceFreed.wait();
   }
 
-  /** Whether half of the space for rows that the tables lack is used. Further proposals might have to wait for it. */
+  /** True if the buffer of unwritten rows is half full, so further proposals could block. */
   get isBlocked(): boolean {
     return this.#writer?.isBlocked ?? this.#isFull(0.5);
   }
@@ -110,22 +109,22 @@ export class LeasedPersister {
     return this.#writer?.stalledMs ?? 0;
   }
 
-  /** Call this when this replica has got or lost the lease. */
+  /** Call this when this replica acquires or loses the lease. */
   wake(): void {
     this.#alarm.ring();
   }
 
-  /** Call this when another server has become the primary. The former one may never answer its connections. */
+  /** Call this when another server becomes the primary. Connections to the old one may hang forever. */
   reconnect(): void {
     this.#session?.close();
     this.#session = undefined;
-    this.#cutWriter?.(new PrimaryChanged('another server is the primary now'));
+    this.#cutWriter?.(new PrimaryChanged('the primary has changed'));
   }
 
-  /** Resolves when every connection sees the changes up to this index, whichever replica writes them. */
+  /** Resolves when the changes up to this index are visible to every connection, whichever replica writes them. */
   async waitForFlush(index: number): Promise<void> {
     const written = this.#writer?.waitForFlush(index);
-    // If this fails, another replica may have taken the lease and written them.
+    // If this fails, another replica may have taken the lease and written the changes.
     if (written && (await written.then(yes, no))) return;
     if (index <= this.#seenIndex) return;
     if (this.#isStopped) throw loadingAgain();
@@ -167,25 +166,25 @@ export class LeasedPersister {
         this.#session = undefined;
         const text = errorText(error);
         if (!this.#isStopped && this.#lastError !== text)
-          this.options.log.warn(`the tables cannot be reached, what is applied waits in memory: ${text}`);
+          this.options.log.warn(`cannot reach the shared tables, buffering applied changes in memory: ${text}`);
         this.#lastError = text;
         await this.#alarm.sleep(retryMs);
       }
     }
   }
 
-  /** Reads the position of the tables regularly, until this replica gets the lease. */
+  /** Polls the tables' position until this replica acquires the lease. */
   async #follow(): Promise<void> {
     const session = await this.#connect();
     this.#updatePosition(await readCoveredIndex(session), true);
     await this.#alarm.sleep(this.#flushed.size > 0 ? awaitedPollIntervalMs : pollIntervalMs);
   }
 
-  /** Resolves when this replica has lost the lease, or another one has written. */
+  /** Writes until this replica loses the lease or another replica writes. */
   async #write(): Promise<void> {
     const index = await readAppliedIndex(await this.#connect());
     if (index === undefined || index < this.#floor)
-      return this.#fallBehind(`the tables have fallen back to index ${index}, below ${this.#floor}`);
+      return this.#fallBehind(`the tables have rolled back to index ${index}, below ${this.#floor}`);
     let failure: Error | undefined;
     const end = (error: Error): void => {
       failure ??= error;
@@ -211,13 +210,14 @@ export class LeasedPersister {
     for (const step of this.#steps) this.#queueStep(step);
     while (!failure && !this.#isStopped && this.options.holdsLease()) await this.#alarm.sleep(pollIntervalMs);
     this.#writer = this.#cutWriter = undefined;
-    // Its connection may hang, so after a failure nothing waits for it. The next writer finds whatever it still writes.
+    // After a failure, do not wait for the writer, because its connection may hang. The next writer picks up anything
+    // that it still commits.
     const stopped = writer.stop();
     if (failure) await this.#afterFailure(failure);
     else await stopped;
   }
 
-  /** It is no failure if another replica has written: the next attempt reads the position of the tables. */
+  /** A write by another replica is not fatal: the next attempt reads the tables' new position. */
   async #afterFailure(failure: Error): Promise<void> {
     if (failure instanceof ForeignWriteError || failure instanceof PrimaryChanged) return this.#alarm.sleep(retryMs);
     const index = await readAppliedIndex(await this.#connect());
@@ -263,13 +263,13 @@ export class LeasedPersister {
 
 const [yes, no] = [() => true, () => false];
 
-/** Rejects those who wait for history. A stopping process answers the same. */
+/** The error for callers that are waiting for history. It is also used during shutdown. */
 const loadingAgain = (): Rejected =>
-  new Rejected('not-ready', { detail: 'The state is being loaded again.', retryAfterSeconds: 1 });
+  new Rejected('not-ready', { detail: 'The state is being reloaded.', retryAfterSeconds: 1 });
 
 class PrimaryChanged extends Error {}
 
-/** A persister uses only the index of its first position. */
+/** A persister uses only the index of its initial position. */
 const emptyPosition: StatePosition = {
   index: 0,
   term: 0,
@@ -280,8 +280,8 @@ const emptyPosition: StatePosition = {
 };
 
 /**
- * Reads the position of the tables that even a failover cannot take back. The empty message makes this a transaction
- * whose commit waits for a standby, which then has everything that was read.
+ * Reads the tables' position in a way that survives a failover. Emitting an empty message makes the commit wait for a
+ * standby, which then has everything that was read.
  */
 async function readCoveredIndex(session: DatabaseSession): Promise<number> {
   const [, read, end] = await session.queryAll([
@@ -294,6 +294,6 @@ async function readCoveredIndex(session: DatabaseSession): Promise<number> {
   ]);
   for (const outcome of [read, end]) if (outcome?.status === 'rejected') throw outcome.reason;
   const [row] = read?.status === 'fulfilled' ? (read.value.rows as { readonly applied_index: string }[]) : [];
-  if (!row) throw new Error('the tables have no position');
+  if (!row) throw new Error('the tables have no recorded position');
   return Number(row.applied_index);
 }

@@ -14,13 +14,16 @@ import { PeerNetwork } from '../peers/peer-network';
 import type { Applied } from '../state-machine';
 import { clusterOfTables, SharedState } from './shared-state';
 
-/** Connects in the same way as the pool of the data source. */
+/** Returns the same connection settings as the data source's pool. */
 export function connectionOf(dataSource: DataSource): ClientConfig {
   const { master } = dataSource.driver as unknown as { readonly master: { readonly options: ClientConfig } };
   return { ...master.options, application_name: 'config-guardian log' };
 }
 
-/** Returns a function that closes all connections of the pool, because those to a former primary may hang for long. */
+/**
+ * Returns a function that destroys all of the pool's connections, because connections to a former primary may hang for
+ * a long time.
+ */
 function cutterOf(dataSource: DataSource): () => void {
   const { master: pool } = dataSource.driver as unknown as { readonly master: Pool };
   const clients = new Set<PoolClient>();
@@ -31,7 +34,9 @@ function cutterOf(dataSource: DataSource): () => void {
   };
 }
 
-/** Keeps log and tables in the database that all replicas share, and sends requests to other replicas through it. */
+/**
+ * The shared-database engine: the log and the tables are in one database, which also carries requests between replicas.
+ */
 @Injectable()
 export class SharedLog implements LogEngine {
   #cutPool: (() => void) | undefined;
@@ -63,7 +68,7 @@ export class SharedLog implements LogEngine {
       onPeer: (peer) => this.network.announcePeer(peer),
       onWarning: (message) => this.logger.warn(message),
     });
-    // This comes before the state is restored, because the others are recognized by the cluster of this replica.
+    // Must happen before the state is restored, because other replicas are recognized by this replica's cluster ID.
     this.network.serveShared(log);
     const state = await SharedState.restore(dataSource, this.registry, log.identity, {
       ...(windowLength !== undefined && { windowLength }),
@@ -92,7 +97,7 @@ export class SharedLog implements LogEngine {
     } catch (error) {
       if (!(error instanceof LogMoved)) throw error;
       return reject('overloaded', {
-        detail: `Another replica has written meanwhile: ${error.message}.`,
+        detail: `Another replica wrote in the meantime: ${error.message}.`,
         retryAfterSeconds: 1,
       });
     }

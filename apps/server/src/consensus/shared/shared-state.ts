@@ -15,7 +15,7 @@ import { readMeta } from '../stored-rows';
 import { LeasedPersister } from './leased-persister';
 import type { LeasedPersisterOptions } from './leased-persister';
 
-/** The owner of tables that all replicas share. */
+/** The owner identity recorded for tables that all replicas share. */
 export const sharedOwner = (clusterId: string): NodeIdentity => ({
   clusterId,
   nodeId: 'shared',
@@ -28,7 +28,7 @@ export interface SharedStateOptions extends Omit<LeasedPersisterOptions, 'window
   readonly observed: NodeObservation;
 }
 
-/** The state of a replica in memory, and the tables that it shares with the others. */
+/** A replica's in-memory state, together with the tables that it shares with the other replicas. */
 export class SharedState implements LogConsumer<Applied> {
   readonly persister: LeasedPersister;
 
@@ -62,7 +62,7 @@ export class SharedState implements LogConsumer<Applied> {
         const machine = await restoreState(dataSource, registry, sharedOwner(clusterId), log, window);
         return new SharedState(dataSource, machine, options);
       } catch (error) {
-        // Another replica wrote at the same time, or created the first rows.
+        // Another replica wrote concurrently, or created the first rows.
         const isBusy = error instanceof ForeignWriteError || (isNew && error instanceof DatabaseError);
         if (!isBusy || tries === mostTries) throw error;
         await delay(pauseMs * tries);
@@ -101,15 +101,18 @@ export class SharedState implements LogConsumer<Applied> {
 const mostTries = 8;
 const pauseMs = 10;
 
-/** Returns the cluster of the tables, or null if they are empty. Rejects if they belong to a node with its own log. */
+/**
+ * Returns the ID of the cluster that owns the tables, or null if they are empty. Rejects if they belong to a Raft node.
+ */
 export async function clusterOfTables(dataSource: DataSource): Promise<string | null> {
   const session = await DatabaseSession.open(dataSource, 'config-guardian boot');
   try {
     const found = await readMeta(session, dataSource);
     if (!found || found.incarnation === sharedOwner('').incarnation) return found?.clusterId ?? null;
     throw new DatabaseError(
-      `The database belongs to node ${found.nodeId} of cluster ${found.clusterId}, which keeps its log on its own disk. ` +
-        'CONSENSUS=database needs an empty database; take a backup of that cluster and restore it there.',
+      `The database belongs to node ${found.nodeId} of cluster ${found.clusterId}, which keeps its log on its ` +
+        'own disk. CONSENSUS=database needs an empty database: take a backup of that cluster and restore it into ' +
+        'one.',
     );
   } finally {
     session.close();

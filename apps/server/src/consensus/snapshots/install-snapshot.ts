@@ -15,10 +15,10 @@ import { currentFile } from './take-snapshot';
 
 export const historyFile = 'history';
 
-/** The most rows in one statement, and the most text. */
+/** Limits for one statement, in rows and in characters. */
 const maxRows = 2_000;
 const maxChars = 4 * 1024 ** 2;
-/** Emptying a large table may take longer than any other statement, but a server that hangs must not block for ever. */
+/** Emptying a large table can take longer than any other statement, but a hung server must not block forever. */
 const longestMs = 15 * 60_000;
 
 export interface Installed {
@@ -26,21 +26,21 @@ export interface Installed {
   readonly header: SnapshotHeader;
 }
 
-/** The snapshot does not result in the state that its header describes. Nothing was changed. */
+/** The snapshot's rows do not match its header. Nothing was changed. */
 export class SnapshotRefused extends Error {
   override readonly name = 'SnapshotRefused';
 }
 
 export interface InstallOptions {
   readonly windowLength?: number;
-  /** For a restore: makes this node the owner of the database, and replaces its history too. */
+  /** Set for a restore. Makes this node the owner of the database, and replaces the history too. */
   readonly newOwner?: NodeIdentity;
 }
 
 /**
- * Replaces the contents of the database with the snapshot in `directory`, in one transaction with a synchronous commit.
- * Returns the state machine of the snapshot. History in this database is kept. The snapshot may contain the same rows
- * again, because history never changes. Nothing else may write to the database meanwhile.
+ * Replaces the contents of the database with the snapshot in `directory`, in one synchronously committed transaction,
+ * and returns the snapshot's state machine. Existing history is kept. History is immutable, so it is harmless if the
+ * snapshot repeats some of it. Nothing else may write to the database in the meantime.
  */
 export async function installSnapshot(
   dataSource: DataSource,
@@ -56,7 +56,7 @@ export async function installSnapshot(
     await session.query('BEGIN; SET LOCAL synchronous_commit = on; SET LOCAL statement_timeout = 0');
     const from = await lockAppliedIndex(session);
     if (newOwner) await session.query('DELETE FROM raft_meta');
-    else if (from === undefined) throw new Error('the database belongs to no node yet');
+    else if (from === undefined) throw new Error('the database has no owner yet');
     for (const { name, kind } of registry.tables) {
       const isReplaced = kind === 'current' || name === 'command_outcomes' || newOwner !== undefined;
       if (isReplaced) await session.query(`DELETE FROM ${quote(name)}`);
@@ -68,7 +68,7 @@ export async function installSnapshot(
     const moved = newOwner
       ? await insertMetaRow(session, newOwner, machine.position, snapshot.membership)
       : (await session.query(moveMeta, metaValues(from ?? 0, machine.position, snapshot.membership))).rowCount === 1;
-    if (!moved) throw new Error(`the database has left index ${from} while a snapshot was installed`);
+    if (!moved) throw new Error(`the database moved from index ${from} while a snapshot was being installed`);
     const { command } = await session.query('COMMIT');
     if (command !== 'COMMIT') throw new Error(`the transaction ended in ${command}`);
     return { machine, header };
@@ -107,13 +107,13 @@ async function loadFile(
 }
 
 function refuseOther(header: SnapshotHeader, index: number, machine: StateMachine): void {
-  if (header.index !== index) throw new SnapshotRefused(`the snapshot stands at ${header.index}, not at ${index}`);
+  if (header.index !== index) throw new SnapshotRefused(`the snapshot is at index ${header.index}, not ${index}`);
   const { rowHash } = machine.position;
   if (rowHash === header.rowHash) return;
-  throw new SnapshotRefused(`the rows of the snapshot give the hash ${rowHash} instead of ${header.rowHash}`);
+  throw new SnapshotRefused(`the snapshot's rows hash to ${rowHash} instead of ${header.rowHash}`);
 }
 
-/** Collects the rows of one table after the other, and writes them in sets. */
+/** Buffers rows one table at a time and writes them in bulk. */
 class RowBatches {
   readonly #tables: ReadonlyMap<string, PersisterTable>;
   #name = '';
@@ -141,7 +141,7 @@ class RowBatches {
   async write(): Promise<void> {
     const [rows, table] = [this.#rows, this.#tables.get(this.#name)];
     if (rows.length === 0) return;
-    if (!table) throw new SnapshotRefused(`the snapshot has rows of ${this.#name}, which this build does not know`);
+    if (!table) throw new SnapshotRefused(`the snapshot contains table ${this.#name}, which is unknown to this build`);
     this.#rows = [];
     this.#chars = 0;
     const { text, values } = table.kind === 'history' ? table.writeMissing(rows) : table.write(rows);

@@ -9,13 +9,13 @@ import { installSnapshot } from './install-snapshot';
 import { readHistory } from './read-history';
 import { takeSnapshot } from './take-snapshot';
 
-/** Sends the state of this node to another one, or receives one, through PostgreSQL. */
+/** Takes snapshots of this node's state from PostgreSQL, and installs snapshots from other nodes into it. */
 export class NodeSnapshots implements StateSnapshots {
   constructor(
     private readonly dataSource: DataSource,
     private readonly registry: CommandRegistry,
     private readonly windowLength: number,
-    /** Runs the installation while nothing else writes to the database, then continues with its result. */
+    /** Runs the installation while nothing else writes to the database, then switches to the installed state. */
     private readonly replaceState: (install: () => Promise<Installed>) => Promise<void>,
     private readonly observed: Pick<NodeObservation, 'onSnapshot'> = { onSnapshot: () => undefined },
   ) {}

@@ -5,15 +5,15 @@ import type { TableDefinition } from '../state/table-definition';
 import { rowTexts } from './snapshot-lines';
 
 /**
- * The limits of one part, which has at least one row. They are low because a part blocks the event loop while it is
- * converted to text and sent, and writes wait meanwhile. A single content can have a mebibyte.
+ * Limits for one part, which always has at least one row. They are low because serializing and sending a part blocks
+ * the event loop, and with it all writes. A single value can be a mebibyte.
  */
 const maxRows = 500;
 const maxBytes = 512 * 1024;
 
 export interface HistoryPart {
   readonly lines: string;
-  /** The cursor of the next part; null after the last. */
+  /** The cursor for the next part, or null if this is the last. */
   readonly next: string | null;
 }
 
@@ -24,17 +24,20 @@ export interface IndexRange {
 
 interface Cursor {
   readonly table: string;
-  /** The key of the last row, as text; empty at the beginning of a table. */
+  /** The key of the last row, as strings. Empty at the start of a table. */
   readonly key: readonly string[];
 }
 
-/** Tables that only grow. The rows of an index range never change, so reading them takes no long transaction. */
+/**
+ * Returns the append-only tables. Their rows in an index range never change, so they can be read without a long
+ * transaction.
+ */
 export const historyTables = (
   tables: readonly TableDefinition<object, string>[],
 ): readonly TableDefinition<object, string>[] =>
   tables.filter(({ kind, name }) => kind === 'history' && name !== 'command_outcomes');
 
-/** The rows with `after` < index <= `upTo` from the cursor on, table by table, in the order of their keys. */
+/** Reads the next rows with `after` < index <= `upTo`, starting at the cursor, table by table in key order. */
 export async function readHistory(
   dataSource: DataSource,
   tables: readonly TableDefinition<object, string>[],
@@ -63,7 +66,7 @@ export async function readHistory(
   return { lines, next: following ? JSON.stringify({ table: following.name, key: [] }) : null };
 }
 
-/** At least one row, then as many as have `maxBytes` together. */
+/** Returns how many rows fit in `maxBytes`, but at least one. */
 function countThatFits(sizes: readonly { readonly size: number }[]): number {
   let bytes = 0;
   const tooMany = sizes.findIndex(({ size }, n) => {
@@ -73,7 +76,7 @@ function countThatFits(sizes: readonly { readonly size: number }[]): number {
   return tooMany < 0 ? sizes.length : tooMany;
 }
 
-/** The size of a row in bytes. PostgreSQL knows the length of a text without reading it. */
+/** Builds the SQL for a row's size in bytes. PostgreSQL knows the length of a text value without reading it. */
 const sizeOf = ({ columns }: TableLayout): string =>
   `${columns
     .filter(({ type }) => type === 'text')
@@ -96,9 +99,9 @@ function nextRows(
   return [text, [after, upTo, ...key]];
 }
 
-/** The column with the log index that wrote the row. */
+/** Returns the column that holds the log index at which the row was written. */
 function indexColumn(columns: readonly LayoutColumn[]): LayoutColumn {
   const found = columns.find(({ property }) => property === 'index' || property === 'modIndex');
-  if (!found) throw new Error('a history table has no column with the log index of its rows');
+  if (!found) throw new Error('a history table has no log index column');
   return found;
 }

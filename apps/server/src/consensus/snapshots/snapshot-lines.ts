@@ -1,12 +1,12 @@
 import { createReadStream } from 'node:fs';
 import type { StatePosition } from '../state-hash';
 
-/** The first line of a snapshot: the position of the state that its rows describe. */
+/** The first line of a snapshot. It gives the position of the state that the rows describe. */
 export interface SnapshotHeader extends StatePosition {
   readonly format: 1;
 }
 
-/** One row, with the member names of the entity, so that builds with additional columns can read it too. */
+/** One row, keyed by the entity's property names, so that builds with additional columns can read it too. */
 export interface SnapshotRow {
   readonly table: string;
   readonly row: object;
@@ -17,7 +17,7 @@ export const lineOf = (value: SnapshotHeader | SnapshotRow): string => `${JSON.s
 
 const textChars = 256 * 1024;
 
-/** One line per row, in small pieces: a string cannot have more than half a gibibyte, and writes wait for each piece. */
+/** Yields one line per row, in small chunks: a string is limited to half a gibibyte, and each chunk blocks writes. */
 export function* rowTexts(table: string, rows: readonly object[]): Generator<string> {
   let text = '';
   for (const row of rows) {
@@ -32,7 +32,7 @@ export function* rowTexts(table: string, rows: readonly object[]): Generator<str
 export function headerOf(line: string | undefined): SnapshotHeader {
   const header = line === undefined ? undefined : (JSON.parse(line) as Partial<SnapshotHeader>);
   if (header?.format !== 1) {
-    throw new Error(`a snapshot of format ${String(header?.format)} was found, this build reads format 1`);
+    throw new Error(`the snapshot has format ${String(header?.format)}, but this build supports only format 1`);
   }
   return header as SnapshotHeader;
 }
@@ -45,8 +45,8 @@ export const linesOf = (path: string): AsyncGenerator<string> =>
   linesIn(createReadStream(path, { highWaterMark: 1 << 18 }));
 
 /**
- * Splits a stream into lines. `node:readline` cannot do this, because it also ends lines at U+2028, which JSON may
- * contain. Throws a RangeError if a line is longer than `maxBytes`.
+ * Splits a stream into lines. `node:readline` is unsuitable because it also splits at U+2028, which JSON may contain.
+ * Throws a RangeError if a line is longer than `maxBytes`.
  */
 export async function* linesIn(stream: AsyncIterable<Buffer>, maxBytes = Infinity): AsyncGenerator<string> {
   let begun: Buffer[] = [];
@@ -62,7 +62,7 @@ export async function* linesIn(stream: AsyncIterable<Buffer>, maxBytes = Infinit
     if (from === chunk.length) continue;
     begun.push(chunk.subarray(from));
     bytes += chunk.length - from;
-    if (bytes > maxBytes) throw new RangeError(`it has more than ${maxBytes} bytes`);
+    if (bytes > maxBytes) throw new RangeError(`it exceeds ${maxBytes} bytes`);
   }
   if (begun.length > 0) yield Buffer.concat(begun).toString('utf8');
 }

@@ -20,11 +20,11 @@ import { installSnapshot, SnapshotRefused } from './install-snapshot';
 import { readHistory } from './read-history';
 import { takeSnapshot } from './take-snapshot';
 
-/** Characters that end a line for some readers, and characters that JSON escapes. */
+/** Characters that some readers treat as line breaks, and characters that JSON escapes. */
 const text = JSON.stringify({ text: '\u2028 \u2029 \r\n \\ " é 😀' });
 const membership = '{"voters":["node-1#a","node-2#b"]}';
 
-describe('snapshots of the state', () => {
+describe('state snapshots', () => {
   const databases: TestDatabase[] = [];
   const sources: DataSource[] = [];
   let directory: string;
@@ -55,7 +55,7 @@ describe('snapshots of the state', () => {
     append: [['config_revisions', aRevisionRow('project-1', 'a', version, { content: text })]] as const,
   });
 
-  /** The next leader sends the waiting messages, so it needs them, although no state hash covers them. */
+  /** The next leader sends pending deliveries, so a snapshot must include them even though the state hash does not. */
   const aWebhook = {
     put: [
       ['webhooks', aWebhookRow('project-1', 'hook')],
@@ -78,13 +78,13 @@ describe('snapshots of the state', () => {
 
   async function send(source: PersistedNode, to: PersistedNode): Promise<number> {
     const position = await takeSnapshot(source.dataSource, aRowRegistry().tables, 65_536, directory);
-    // The request begins with an entry that the other node already has, because it only knows what is certainly on its
-    // disk.
+    // The requested range starts at an entry that the receiver already has, because it can rely only on what is
+    // durable.
     await fetched(source, to.index - 1, position.index);
     return position.index;
   }
 
-  it('gives another database the same rows, history, window and hash, whatever it held before', async () => {
+  it('reproduces the rows, history, window and hash in another database, whatever it contained before', async () => {
     const leader = await aNode();
     const follower = await aNode();
     for (const node of [leader, follower]) {
@@ -116,11 +116,11 @@ describe('snapshots of the state', () => {
     for (const node of [leader, continued]) await node.persister.stop();
   });
 
-  it('leaves no connection behind when its file cannot be written', async () => {
+  it('closes its connection when the file cannot be written', async () => {
     const { dataSource, persister } = await aNode();
     const nowhere = join(directory, 'nowhere');
     await expect(takeSnapshot(dataSource, aRowRegistry().tables, 0, nowhere)).rejects.toThrow('ENOENT');
-    await eventually('its connection is closed', async () => {
+    await eventually('the connection is closed', async () => {
       const open = await dataSource.query<unknown[]>(
         `SELECT pid FROM pg_stat_activity WHERE datname = current_database() AND application_name = 'config-guardian snapshot'`,
       );
@@ -129,7 +129,7 @@ describe('snapshots of the state', () => {
     await persister.stop();
   });
 
-  it('sends the history in parts, each row once', async () => {
+  it('sends the history in parts, with each row exactly once', async () => {
     const leader = await aNode();
     leader.change(basics);
     for (let first = 1; first <= 5_001; first += 500) {
@@ -147,7 +147,7 @@ describe('snapshots of the state', () => {
     await leader.persister.stop();
   });
 
-  it('reads no row of the history twice and never much at once, however large the rows are', async () => {
+  it('reads each history row once and in bounded parts, even if rows are large', async () => {
     const leader = await aNode();
     leader.change(basics);
     const large = JSON.stringify('x'.repeat(900_000));
@@ -172,7 +172,7 @@ describe('snapshots of the state', () => {
     await leader.persister.stop();
   });
 
-  it('takes one of a newer build, whose rows have a column more that is still empty', async () => {
+  it('installs a snapshot from a newer build whose rows have an additional empty column', async () => {
     const leader = await aNode();
     const follower = await aNode();
     leader.change(basics, aVersion(1));
@@ -195,7 +195,7 @@ describe('snapshots of the state', () => {
     );
   });
 
-  it('refuses a snapshot whose rows are not those it promises, and changes nothing', async () => {
+  it('rejects a snapshot whose rows do not match its hash, and changes nothing', async () => {
     const leader = await aNode();
     const follower = await aNode();
     leader.change(basics, aVersion(1));
@@ -212,13 +212,13 @@ describe('snapshots of the state', () => {
     await leader.persister.stop();
   });
 
-  it('refuses a snapshot of another index than the log was told', async () => {
+  it('rejects a snapshot at a different index than the log expects', async () => {
     const leader = await aNode();
     leader.change(basics);
     await leader.flush();
     const index = await send(leader, leader);
     await leader.persister.stop();
     const install = installSnapshot(leader.dataSource, aRowRegistry(), directory, { index: index + 1, membership });
-    await expect(install).rejects.toThrow(`the snapshot stands at ${index}, not at ${index + 1}`);
+    await expect(install).rejects.toThrow(`the snapshot is at index ${index}, not ${index + 1}`);
   });
 });

@@ -12,8 +12,8 @@ import { lineOf, rowTexts } from './snapshot-lines';
 export const currentFile = 'current';
 
 /**
- * Writes the current tables and the exactly-once window of the database into a file. A single transaction makes all
- * tables consistent. It ends with the last row, because a long one slows down every update.
+ * Writes the current tables and the exactly-once window from the database to a file. One transaction keeps the tables
+ * consistent. It ends right after the last row, because a long transaction slows down every update.
  */
 export async function takeSnapshot(
   dataSource: DataSource,
@@ -45,7 +45,7 @@ async function writeLines(
   try {
     await session.query('BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY');
     const meta = await readMeta(session, dataSource);
-    if (!meta) throw new Error('the database holds no state yet');
+    if (!meta) throw new Error('the database has no state yet');
     const position = positionOf(meta);
     await write(lineOf({ format: 1, ...position }));
     for (const table of tables) {

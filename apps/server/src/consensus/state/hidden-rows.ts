@@ -4,7 +4,7 @@ import type { Table } from './table';
 import type { ReferenceDefinition, VersionedRow } from './table-definition';
 import { hasNull, keyOf } from './table-definition';
 
-/** A reference to a row that may be hidden, and then hides the row that refers to it. */
+/** A cascading reference: if the parent row is hidden, so is the row that refers to it. */
 interface Belonging {
   readonly index: string;
   readonly columns: readonly string[];
@@ -12,14 +12,13 @@ interface Belonging {
 }
 
 /**
- * Which rows nobody sees, because they were deleted and can still be brought back: those that `deletions` names, and all
- * that would go with them in a cascade. They stay in their tables as they are, so that hiding them costs the same for any
- * number.
+ * Decides which rows are hidden by a soft deletion: those listed in `deletions`, and all that would cascade from them.
+ * Hidden rows stay unchanged in their tables, so a soft deletion costs the same for any number of rows.
  */
 export class HiddenRows {
   readonly #deletions: Table | undefined;
   readonly #belongings = new Map<string, readonly Belonging[]>();
-  /** The tables of which rows can be hidden: reads ask for them all the time. */
+  /** The tables whose rows can be hidden. Precomputed, because every read checks it. */
   readonly #hideable: ReadonlySet<string>;
 
   constructor(
@@ -31,7 +30,7 @@ export class HiddenRows {
     this.#hideable = new Set([...tables.keys()].filter((name) => this.#canBeHidden(name)));
   }
 
-  /** Nearly always false: then readers look no further. */
+  /** Almost always false, which lets readers skip all other checks. */
   mayHide(table: string): boolean {
     return (this.#deletions?.size ?? 0) > 0 && this.#hideable.has(table);
   }
@@ -44,7 +43,10 @@ export class HiddenRows {
     );
   }
 
-  /** Whether the rows with this value of an index are all hidden or all shown; undefined if each has to be asked for. */
+  /**
+   * Returns true if all rows with this index value are hidden, false if none are, and undefined if each row must be
+   * checked.
+   */
   isValueHidden(table: string, index: string, value: string): boolean | undefined {
     const belongings = this.#belongsTo(table);
     const belonging = belongings.find((one) => one.index === index);
@@ -72,7 +74,7 @@ export class HiddenRows {
     return this.#belongings.get(table) ?? [];
   }
 
-  /** Only those references that can hide something. */
+  /** Returns only the references whose parent can be hidden. */
   #belongingsOf(table: string): readonly Belonging[] {
     return this.references
       .filter(({ from, to, onDelete }) => from.name === table && onDelete === 'cascade' && this.#canBeHidden(to.name))

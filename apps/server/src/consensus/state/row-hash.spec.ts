@@ -2,8 +2,8 @@ import { addConfig, addSchema, aConfigMachine } from '../../../../../test/suppor
 import { configs } from '../../configs/configs.table';
 import { RowHash } from './row-hash';
 
-describe('the hash of all rows', () => {
-  it('is that of the rows that are there, however long those were that they replaced', () => {
+describe('RowHash', () => {
+  it('depends only on the current rows, even after large rows have been replaced', () => {
     const machine = aConfigMachine();
     addSchema(machine, 's');
     addConfig(machine, 'p1', 'key', 's');

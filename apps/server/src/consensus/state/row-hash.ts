@@ -3,12 +3,12 @@ import { shapeOf } from './row-shape';
 import type { TableDefinition } from './table-definition';
 
 const modulus = 1n << 128n;
-/** Of a row as JSON: the hash of a longer one is kept, because whoever changes the row next needs it again. */
+/** The hash of a row whose JSON is at least this long is cached, because the next change to the row needs it again. */
 const longText = 4096;
 
 /**
- * An order-free hash of a set of rows: the sum of 128 bits of SHA-256 for each row, modulo 2^128. Adding and removing a
- * row costs one hash of that row, whatever the size of the table.
+ * An order-independent hash of a set of rows: the sum, modulo 2^128, of 128 bits of each row's SHA-256. Adding or
+ * removing a row costs one hash, regardless of the table's size.
  */
 export class RowHash {
   #sum = 0n;
@@ -26,8 +26,8 @@ export class RowHash {
   }
 
   /**
-   * The columns of the first release are hashed by position, later ones by name and only if they have a value: so an
-   * empty new column does not change the hash.
+   * A table's original columns are hashed by position. Columns added later are hashed by name and only if they have a
+   * value, so adding an empty column does not change the hash.
    */
   #of(table: TableDefinition<object, string>, row: object): bigint {
     const kept = this.#ofLongRows.get(row);

@@ -8,12 +8,12 @@ import { defineTable } from './table-definition';
 
 type Table = TableDefinition<object, string>;
 
-/** What keeps this table from growing as CONTRIBUTING.md wants it. */
+/** Returns the table's violations of the rules in CONTRIBUTING.md for adding columns. */
 function faultsOf(table: Table): readonly string[] {
   const { first, later } = shapeOf(table);
   return [
     ...later.filter((name) => !isNullable(table.entity, name)).map((name) => `${table.name}.${name} is not nullable`),
-    ...first.filter((name) => !columnOf(table.entity, name)).map((name) => `${table.name}.${name} is gone`),
+    ...first.filter((name) => !columnOf(table.entity, name)).map((name) => `${table.name}.${name} is missing`),
   ];
 }
 
@@ -31,14 +31,14 @@ class LooseProject extends ProjectEntity {
   readonly team?: string;
 }
 
-describe('the tables of the state', () => {
-  it('can all grow', () => {
+describe('table column rules', () => {
+  it('are met by every current table', () => {
     const current = createRegistry().tables.filter(({ kind }) => kind === 'current');
     expect(current.flatMap(faultsOf)).toEqual([]);
     expect(current.filter(({ firstColumns }) => !firstColumns)).toEqual([]);
   });
 
-  it('are found out with a later column that must have a value, which the compiler refuses too', () => {
+  it('detect an added column that is not nullable, which the compiler also rejects', () => {
     Column({ type: 'text', nullable: true })(LooseProject.prototype, 'team');
     Column({ type: 'text' })(TeamProject.prototype, 'team');
     const grown = {
@@ -53,8 +53,8 @@ describe('the tables of the state', () => {
     expect(faultsOf(strict as Table)).toEqual(['projects.team is not nullable']);
   });
 
-  it('are found out without a first column', () => {
+  it('detect a missing original column', () => {
     class Nothing {}
-    expect(faultsOf({ ...(projects as Table), entity: Nothing })).toContain('projects.apiKeyHint is gone');
+    expect(faultsOf({ ...(projects as Table), entity: Nothing })).toContain('projects.apiKeyHint is missing');
   });
 });

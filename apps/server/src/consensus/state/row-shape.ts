@@ -3,13 +3,16 @@ import type { EntityClass, TableDefinition } from './table-definition';
 
 type Table = Pick<TableDefinition<object, string>, 'entity' | 'firstColumns'>;
 
-/** The members that a row can have. */
+/** The properties that a row can have. */
 export interface RowShape {
-  /** Columns that every row has. */
+  /** The table's original columns, which every row has. */
   readonly first: readonly string[];
-  /** Columns of a later release, by name: a row has one only where it holds a value. */
+  /** Columns added in later releases, sorted by name. A row has such a property only if it has a value. */
   readonly later: readonly string[];
-  /** All of `first` with null. V8 makes a hash table of an object that gets many members one after the other. */
+  /**
+   * A template with every original column set to null. V8 turns an object into a hash table if many properties are
+   * added one at a time.
+   */
   readonly empty: object;
 }
 
@@ -27,7 +30,9 @@ export function shapeOf({ entity, firstColumns }: Table): RowShape {
   return shape;
 }
 
-/** The columns of an entity, its own before the inherited ones. Decorators are static: no connection is needed. */
+/**
+ * Yields an entity's own columns, then its inherited ones. Decorator metadata is static, so no connection is needed.
+ */
 function* listColumns(entity: EntityClass<object>): Generator<string> {
   for (let target = entity; target !== Function.prototype; target = Object.getPrototypeOf(target)) {
     for (const column of getMetadataArgsStorage().filterColumns(target)) yield column.propertyName;
@@ -35,9 +40,9 @@ function* listColumns(entity: EntityClass<object>): Generator<string> {
 }
 
 /**
- * The row with its members in a fixed order, whether it comes from an applier or from the database. Results are made of
- * rows and stored as text, so all nodes must agree on order and members: also after a restart, and beside a build that
- * does not know later columns.
+ * Returns the row with its properties in a fixed order, whether it comes from `apply` or from the database. Results are
+ * built from rows and stored as JSON, so all nodes must agree on the properties and their order, even after a restart
+ * or alongside a build that does not know the newer columns.
  */
 export function shapeRow<Row extends object>(table: Table, row: Row): Row {
   const { first, later, empty } = shapeOf(table);

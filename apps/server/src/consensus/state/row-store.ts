@@ -1,16 +1,16 @@
-/** The position of a row, which it keeps until it is deleted. */
+/** A row's index in the store. It stays the same until the row is deleted. */
 export type Place = number;
 
-/** A row during an iteration. The object is reused for the next row, so copy what you want to keep. */
+/** The current row of an iteration. The object is reused for the next row, so copy anything that you need to keep. */
 export interface PassedRow<Row> {
   readonly row: Row;
-  /** A value derived from the row by a reader, kept to save work. It is dropped when the row changes. */
+  /** A value that a reader derived from the row and cached. It is cleared when the row changes. */
   memo: string | undefined;
 }
 
 /**
- * Stores the rows of a table in arrays. Indexes refer to their positions. A changed row keeps its position, and an
- * iteration that does not need the rows themselves never loads them from memory.
+ * Stores a table's rows in arrays, and indexes refer to rows by slot. An updated row keeps its slot, and an iteration
+ * that does not need the rows never loads them from memory.
  */
 export class RowStore<Row> {
   readonly #rows: (Row | undefined)[] = [];
@@ -25,7 +25,7 @@ export class RowStore<Row> {
 
   at(place: Place): Row {
     const row = this.#rows[place];
-    if (row === undefined) throw new Error(`no row is kept at ${place}`);
+    if (row === undefined) throw new Error(`no row in slot ${place}`);
     return row;
   }
 

@@ -4,7 +4,7 @@ import type { VersionedRow } from './table-definition';
 import { encodeKey } from './table-definition';
 import type { ListOptions, TableView } from './table-view';
 
-/** A table without its hidden rows. While nothing is hidden, it costs one comparison more than the whole table. */
+/** A view of a table that omits soft-deleted rows. While nothing is hidden, it adds only one comparison per access. */
 export class ShownRows implements TableView<VersionedRow> {
   constructor(
     private readonly whole: TableView<VersionedRow>,
@@ -52,7 +52,10 @@ export class ShownRows implements TableView<VersionedRow> {
     return this.hidden.mayHide(this.name) ? this.#filter(rows, (row) => row) : rows;
   }
 
-  /** The configs of a project are all hidden or all shown: then no row is looked at. */
+  /**
+   * Skips the per-row check if the index value decides visibility. For example, a project's configs are all hidden or
+   * all visible.
+   */
   #ofValue<Passed>(
     index: string,
     values: readonly string[],

@@ -10,16 +10,16 @@ import { encodeKey } from './table-definition';
 import type { ListOptions, TableView } from './table-view';
 
 export interface StateView {
-  /** The newest version that all members of the cluster understand. Rules that a newer build changes depend on it. */
+  /** The highest version that all members of the cluster support. Rules that differ between builds depend on it. */
   readonly clusterVersion: number;
   of<Row extends VersionedRow, Indexes extends string>(table: TableDefinition<Row, Indexes>): TableView<Row, Indexes>;
-  /** The same, with the deleted rows that can still be brought back. For rules that have to keep them valid. */
+  /** Like `of`, but includes soft-deleted rows. For rules that must keep those rows valid in case they are restored. */
   withDeleted<Row extends VersionedRow, Indexes extends string>(
     table: TableDefinition<Row, Indexes>,
   ): TableView<Row, Indexes>;
 }
 
-/** The current rows of every registered table and their running hash. Changed only through a `Transaction`. */
+/** The current rows of every registered table, and their running hash. Changed only through a `Transaction`. */
 export class State implements StateView {
   readonly hash = new RowHash();
   #clusterVersion = 1;
@@ -48,11 +48,11 @@ export class State implements StateView {
     return this.#clusterVersion;
   }
 
-  /** Throws if this build is older, because it must not continue with commands that it does not understand. */
+  /** Throws if this build is too old, because it must not continue with commands that it does not support. */
   set clusterVersion(version: number) {
     if (version > newestClusterVersion)
       throw new Error(
-        `the cluster runs at cluster version ${version}, this build (${release}) understands up to ` +
+        `the cluster runs at cluster version ${version}, but this build (${release}) supports up to ` +
           `${newestClusterVersion}: start a newer build`,
       );
     this.#clusterVersion = version;
@@ -78,7 +78,7 @@ export class State implements StateView {
     return this.#tables.values();
   }
 
-  /** Loads a row at boot or from a snapshot. */
+  /** Loads a row at startup or from a snapshot. */
   load(name: string, row: VersionedRow): void {
     const table = this.table(name);
     const loaded = shapeRow(table.definition, row);

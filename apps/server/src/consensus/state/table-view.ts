@@ -1,25 +1,28 @@
 import type { PassedRow } from './row-store';
 
 export interface ListOptions {
-  /** Only rows whose next key part starts with this text. */
+  /** Returns only rows whose next key part starts with this string. */
   readonly prefix?: string;
-  /** The encoded key after which to begin. */
+  /** The encoded key to start after. */
   readonly after?: string | undefined;
 }
 
-/** Read access to the current rows of a table, without those that are deleted and can still be brought back. */
+/** Read access to a table's current rows, excluding soft-deleted ones. */
 export interface TableView<Row extends object, Indexes extends string = string> {
-  /** Takes a walk over the table while something is deleted that can be brought back. */
+  /** Scans the whole table while any soft deletion exists. */
   readonly size: number;
   get(...key: readonly string[]): Row | undefined;
-  /** The row whose unique columns hold these values. */
+  /** Returns the row whose unique columns have these values. */
   find(unique: string, ...values: readonly string[]): Row | undefined;
-  /** Rows in key order. */
+  /** Returns all rows in key order. */
   all(options?: ListOptions): Iterable<Row>;
-  /** Rows whose index columns hold these values, in key order. */
+  /** Returns the rows whose index columns have these values, in key order. */
   list(index: Indexes, values: readonly string[], options?: ListOptions): Iterable<Row>;
-  /** The same rows as `list`, for readers that cache something derived from each row. */
+  /** Like `list`, for readers that cache a value derived from each row. */
   walk(index: Indexes, values: readonly string[], options?: ListOptions): Iterable<PassedRow<Row>>;
-  /** Rows that changed after this log index. Their order differs between nodes, so appliers must not depend on it. */
+  /**
+   * Returns the rows that changed after this log index. Their order differs between nodes, so `apply` must not depend
+   * on it.
+   */
   changedAfter(index: number): Iterable<Row>;
 }

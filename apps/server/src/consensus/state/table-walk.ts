@@ -1,8 +1,8 @@
 import type { TableView } from './table-view';
 
 /**
- * Iterates over a table in small steps, again and again: each step continues after the last row, or at the beginning
- * after the end. So a larger table takes more steps, but not longer ones.
+ * Iterates over a table repeatedly in small steps. Each step resumes after the last row and wraps around at the end, so
+ * a larger table takes more steps but not longer ones.
  */
 export class TableWalk<Row extends object> {
   #after: string | undefined;
@@ -12,12 +12,12 @@ export class TableWalk<Row extends object> {
     private readonly keyOf: (row: Row) => string,
   ) {}
 
-  /** False when the next step begins a new round. */
+  /** False when the next step starts a new pass. */
   get isUnderWay(): boolean {
     return this.#after !== undefined;
   }
 
-  /** The next rows; `isEnough` is asked after each of them and may end the step early. */
+  /** Returns the next rows. `shouldStop` is called after each row and can end the step early. */
   next(table: Pick<TableView<Row>, 'all'>, isEnough: (row: Row) => boolean = () => false): readonly Row[] {
     const rows: Row[] = [];
     for (const row of table.all({ after: this.#after })) {

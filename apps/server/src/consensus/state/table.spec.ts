@@ -27,8 +27,8 @@ const change = fc.oneof(
   { weight: 1, arbitrary: fc.record({ shelf: short, title: short, owner: fc.constant(null) }) },
 );
 
-describe('a table', () => {
-  it('walks through an index like a plain look at every row', () => {
+describe('Table', () => {
+  it('returns the same rows from an index as from a full scan', () => {
     const walk = fc.record({ value: short, prefix: fc.option(short), after: fc.option(fc.tuple(short, short)) });
     const property = fc.property(fc.array(change, { maxLength: 60 }), walk, (changes, { value, prefix, after }) => {
       const table = aTable();
@@ -60,7 +60,7 @@ describe('a table', () => {
     fc.assert(property, { numRuns: 1_000 });
   });
 
-  it('keeps a memo beside its row until the row is replaced or removed', () => {
+  it("keeps a row's memo until the row is replaced or removed", () => {
     const table = aTable();
     const memos = () => [...table.byIndex('byShelf', 'a')].map(({ title }) => [title, memoOf(title)]);
     const memoOf = (title: string, made?: string): string | undefined => {
@@ -72,12 +72,12 @@ describe('a table', () => {
       throw new Error(`no row ${title}`);
     };
     for (const title of ['t', 'u', 'v']) table.set(aBook({ title }));
-    for (const title of ['t', 'u', 'v']) memoOf(title, `of ${title}`);
+    for (const title of ['t', 'u', 'v']) memoOf(title, `memo ${title}`);
     table.set(aBook({ title: 't', modIndex: 2 }));
     expect(memos()).toEqual([
       ['t', undefined],
-      ['u', 'of u'],
-      ['v', 'of v'],
+      ['u', 'memo u'],
+      ['v', 'memo v'],
     ]);
     table.remove(encodeKey(['a', 'u']));
     table.set(aBook({ title: 'w' }));
@@ -85,12 +85,12 @@ describe('a table', () => {
     expect(memos()).toEqual([
       ['t', undefined],
       ['u', undefined],
-      ['v', 'of v'],
+      ['v', 'memo v'],
       ['w', undefined],
     ]);
   });
 
-  it('leaves a unique value to the row that has taken it over', () => {
+  it('keeps a unique value mapped to the row that took it over', () => {
     const table = aTable();
     table.set(aBook({ title: 'first', isbn: '1' }));
     const second = aBook({ title: 'second', isbn: '1' });
@@ -105,18 +105,18 @@ describe('a table', () => {
     expect(table.byUnique('isbn', '1')).toBeUndefined();
   });
 
-  it('names an index that it does not have', () => {
+  it('names the index in the error if it does not exist', () => {
     expect(() => [...aTable().byIndex('byColour', 'red')]).toThrow('table books has no index byColour');
     expect(() => aTable().byUnique('colour', 'red')).toThrow('table books has no unique index colour');
   });
 });
 
-describe('the end of a prefix', () => {
+describe('endOfPrefix', () => {
   it.each([
     ['a', 'b'],
     ['p\u0000', 'p\u0001'],
     ['p\u0000\uffff\uffff', 'p\u0001'],
-  ])('of %j is %j', (prefix, end) => {
+  ])('maps %j to %j', (prefix, end) => {
     expect(endOfPrefix(prefix)).toBe(end);
   });
 });

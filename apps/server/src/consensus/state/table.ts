@@ -4,35 +4,36 @@ import { RowCursor, RowStore } from './row-store';
 import type { TableDefinition, VersionedRow } from './table-definition';
 import { endOfPrefix, hasNull, isTooLongToIndex, keyOf, nextText, prefixOf } from './table-definition';
 
-/** Strings in UTF-16 order, the same on every node. */
+/** Compares strings in UTF-16 order, which is the same on every node. */
 const byText = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 
 interface UniqueIndex {
   readonly name: string;
   readonly columns: readonly string[];
-  readonly places: Map<string, Place>;
+  readonly slots: Map<string, Place>;
 }
 
 interface Index {
   readonly columns: readonly string[];
-  readonly places: BTree<string, Place>;
+  readonly slots: BTree<string, Place>;
 }
 
-/** A range of encoded primary keys: those that begin with `prefix` and come after `after`. */
+/** A range of encoded primary keys that start with `prefix` and come after `after`. */
 export interface KeyRange {
   readonly prefix?: string;
   readonly after?: string | undefined;
 }
 
 /**
- * The rows of one current table with their indexes. Knows nothing of commands: the transaction calls `set` and
- * `remove`. A change that leaves the indexed columns alone touches no index, and a walk over one looks no key up.
+ * The rows of one current table and their indexes. It knows nothing about commands; a transaction calls `set` and
+ * `remove`. An update that leaves the indexed columns unchanged touches no index, and iterating an index needs no key
+ * lookups.
  */
 export class Table<Row extends VersionedRow = VersionedRow> {
   readonly #store = new RowStore<Row>();
   readonly #byKey = new Map<string, Place>();
   readonly #keys = new BTree<string, Place>(undefined, byText);
-  /** `modIndex` of the row at each place; 0 where there is none. */
+  /** The `modIndex` of the row in each slot, or 0 for an empty slot. */
   readonly #changedAt: number[] = [];
   readonly #unique: readonly UniqueIndex[];
   readonly #indexes: ReadonlyMap<string, Index>;
@@ -41,11 +42,11 @@ export class Table<Row extends VersionedRow = VersionedRow> {
   constructor(readonly definition: TableDefinition<Row, string>) {
     const { key, unique, indexes } = definition;
     this.#indexed = [...new Set([key, ...Object.values(unique), ...Object.values(indexes)].flat())];
-    this.#unique = Object.entries(definition.unique).map(([name, columns]) => ({ name, columns, places: new Map() }));
+    this.#unique = Object.entries(definition.unique).map(([name, columns]) => ({ name, columns, slots: new Map() }));
     this.#indexes = new Map(
       Object.entries(definition.indexes).map(([name, columns]) => [
         name,
-        { columns, places: new BTree(undefined, byText) },
+        { columns, slots: new BTree(undefined, byText) },
       ]),
     );
   }
@@ -61,27 +62,27 @@ export class Table<Row extends VersionedRow = VersionedRow> {
   byUnique(name: string, value: string): Row | undefined {
     const index = this.#unique.find((unique) => unique.name === name);
     if (!index) throw new Error(`table ${this.definition.name} has no unique index ${name}`);
-    return this.#at(index.places.get(value));
+    return this.#at(index.slots.get(value));
   }
 
-  /** All rows in key order, from the first key after `after`. */
+  /** Yields all rows in key order, starting after the key `after`. */
   *rows(after?: string): Generator<Row> {
     for (const [key, place] of this.#keys.entries(after, [])) if (key !== after) yield this.#store.at(place);
   }
 
-  /** Rows whose index columns equal `value`, in key order, those in the range of primary keys. */
+  /** Yields the rows whose index columns equal `value` and whose primary key is in the range, in key order. */
   *byIndex(name: string, value: string, range?: KeyRange): Generator<Row> {
     for (const { row } of this.walk(name, value, range)) yield row;
   }
 
-  /** The same rows in the same order, for readers that seldom need the row itself. Does not look at keys on the way. */
+  /** Like `byIndex`, for readers that rarely need the row itself. Does not compare keys while iterating. */
   *walk(name: string, value: string, range: KeyRange = {}): Generator<PassedRow<Row>> {
-    const { places } = this.#index(name);
+    const { slots } = this.#index(name);
     const { low, high } = boundsOf(value, range);
     if (low >= high) return;
-    const end = places.getPairOrNextHigher(high)?.[1];
+    const end = slots.getPairOrNextHigher(high)?.[1];
     const passing = new RowCursor(this.#store);
-    for (const [, place] of places.entries(low, [])) {
+    for (const [, place] of slots.entries(low, [])) {
       if (place === end) return;
       passing.place = place;
       yield passing;
@@ -89,25 +90,25 @@ export class Table<Row extends VersionedRow = VersionedRow> {
   }
 
   /**
-   * Rows that changed after this index, in an order that nodes do not share. The way past the others costs a look at
-   * one number each: a hundred thousand rows take a fraction of a millisecond.
+   * Yields the rows that changed after this index, in an order that differs between nodes. Skipping a row costs one
+   * number comparison, so 100,000 rows take a fraction of a millisecond.
    */
   *changedAfter(index: number): Generator<Row> {
     for (let place = 0; place < this.#changedAt.length; place++)
       if ((this.#changedAt[place] ?? 0) > index) yield this.#store.at(place);
   }
 
-  /** The name of a unique index in which another row already has the values of this row. */
+  /** Returns the name of a unique index in which another row already has this row's values. */
   takenUnique(row: Row): string | undefined {
     const held = this.#byKey.get(this.keyOf(row));
-    return this.#unique.find(({ columns, places }) => {
+    return this.#unique.find(({ columns, slots }) => {
       if (hasNull(row, columns)) return false;
-      const other = places.get(keyOf(row, columns));
+      const other = slots.get(keyOf(row, columns));
       return other !== undefined && other !== held;
     })?.name;
   }
 
-  /** The name of an indexed column whose text is too long for an index of the database. */
+  /** Returns the name of an indexed column whose value is too long for a PostgreSQL index. */
   unindexable(row: Row): string | undefined {
     return this.#indexed.find((column) => {
       const value: unknown = row[column];
@@ -125,12 +126,12 @@ export class Table<Row extends VersionedRow = VersionedRow> {
     for (const index of this.#unique) {
       if (before !== undefined && equalIn(index.columns, before, row)) continue;
       if (before !== undefined) leaveUnique(index, before, place);
-      if (!hasNull(row, index.columns)) index.places.set(keyOf(row, index.columns), place);
+      if (!hasNull(row, index.columns)) index.slots.set(keyOf(row, index.columns), place);
     }
-    for (const { columns, places } of this.#indexes.values()) {
+    for (const { columns, slots } of this.#indexes.values()) {
       if (before !== undefined && equalIn(columns, before, row)) continue;
-      if (before !== undefined) places.delete(prefixOf(keyOf(before, columns)) + key);
-      places.set(prefixOf(keyOf(row, columns)) + key, place);
+      if (before !== undefined) slots.delete(prefixOf(keyOf(before, columns)) + key);
+      slots.set(prefixOf(keyOf(row, columns)) + key, place);
     }
     return before;
   }
@@ -144,7 +145,7 @@ export class Table<Row extends VersionedRow = VersionedRow> {
     this.#byKey.delete(key);
     this.#keys.delete(key);
     for (const index of this.#unique) leaveUnique(index, row, place);
-    for (const { columns, places } of this.#indexes.values()) places.delete(prefixOf(keyOf(row, columns)) + key);
+    for (const { columns, slots } of this.#indexes.values()) slots.delete(prefixOf(keyOf(row, columns)) + key);
     return row;
   }
 
@@ -170,10 +171,10 @@ export class Table<Row extends VersionedRow = VersionedRow> {
   }
 }
 
-/** Another row may have the value by now, within the same command. */
-function leaveUnique({ columns, places }: UniqueIndex, row: object, place: Place): void {
+/** Checks the slot first, because another row may have taken the value within the same command. */
+function leaveUnique({ columns, slots }: UniqueIndex, row: object, place: Place): void {
   const value = keyOf(row, columns);
-  if (places.get(value) === place) places.delete(value);
+  if (slots.get(value) === place) slots.delete(value);
 }
 
 function equalIn(columns: readonly string[], a: object, b: object): boolean {
@@ -181,7 +182,7 @@ function equalIn(columns: readonly string[], a: object, b: object): boolean {
   return columns.every((column) => one[column] === other[column]);
 }
 
-/** The entries of an index from `low` on and before `high`. */
+/** Returns the index range from `low` (inclusive) to `high` (exclusive). */
 function boundsOf(value: string, { prefix = '', after }: KeyRange): { low: string; high: string } {
   const start = prefixOf(value);
   const low = after === undefined || after < prefix ? start + prefix : nextText(start + after);

@@ -5,16 +5,16 @@ import { configs } from '../../configs/configs.table';
 import { Transaction } from './transaction';
 
 const mebibyte = 1024 ** 2;
-/** What has survived the young generation, and stays until the whole heap is collected. */
+/** The size of V8's old generation, which only a major garbage collection frees. */
 const oldBytes = (): number =>
   getHeapSpaceStatistics().find((space) => space.space_name === 'old_space')?.space_used_size ?? Number.NaN;
 
-it('a transaction that is over keeps nothing in memory until the whole heap is collected', async () => {
+it('a finished transaction does not get promoted to the old generation', async () => {
   const machine = aConfigMachine();
   addSchema(machine, 's');
   addConfig(machine, 'p1', 'key', 's');
   const row = machine.state.of(configs).get('p1', 'key');
-  if (!row) throw new Error('there is no config');
+  if (!row) throw new Error('the config is missing');
   const change = async (times: number): Promise<void> => {
     for (let n = 0; n < times; n++) {
       const transaction = new Transaction(machine.machine.state);
@@ -23,10 +23,11 @@ it('a transaction that is over keeps nothing in memory until the whole heap is c
       if (n % 100 === 0) await turn();
     }
   };
-  // What V8 makes of the code itself comes in the beginning.
+  // Warm up first, so that V8's compiled code is not counted.
   await change(10_000);
   const from = oldBytes();
   await change(40_000);
-  // Some of what is new survives by chance, up to 24 MiB. With all that a transaction refers to it is 52 and more.
+  // Up to 24 MiB survives by chance. If everything that transactions reference were retained, it would be at least 52
+  // MiB.
   expect(oldBytes() - from).toBeLessThan(38 * mebibyte);
 });

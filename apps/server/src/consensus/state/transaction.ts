@@ -8,7 +8,7 @@ import type { TableDefinition, VersionedRow } from './table-definition';
 import { encodeKey, hasNull, keyOf, maxIndexedBytes, weightOf } from './table-definition';
 import type { ListOptions, TableView } from './table-view';
 
-/** The change of one row by a command. A history row has no `before`; a deleted row has no `after`. */
+/** A command's change to one row. A history row has no `before`, and a deleted row has no `after`. */
 export interface RowChange {
   readonly table: TableDefinition<object, string>;
   readonly key: string;
@@ -18,11 +18,11 @@ export interface RowChange {
 
 export interface WritableTable<Row extends object, Indexes extends string> extends TableView<Row, Indexes> {
   /**
-   * Inserts or replaces. Referred rows must exist and unique values must be free: an applier checks both before.
-   * Rejects a text that no index of the database can hold; the edge has bounded it before.
+   * Inserts or replaces a row. Referenced rows must exist and unique values must be free; `apply` checks both first.
+   * Rejects a string that is too long for a database index, although API validation should already have caught it.
    */
   put(row: Row): Row;
-  /** Deletes the row, and by cascade what refers to it; throws when a restricting reference is left. */
+  /** Deletes the row and cascades to rows that reference it. Throws if a restricting reference remains. */
   delete(...key: readonly string[]): void;
 }
 
@@ -31,25 +31,28 @@ export interface WritableState extends StateView {
     table: TableDefinition<Row, Indexes>,
   ): WritableTable<Row, Indexes>;
   /**
-   * Deletes some of the rows that would go with this one, as many as take a few milliseconds. Returns whether any are left.
-   * Hidden rows too.
+   * Deletes one batch (a few milliseconds' worth) of the rows that would cascade from this row, including hidden ones.
+   * Returns true if more may remain.
    */
   deleteSomeOf<Row extends VersionedRow>(table: TableDefinition<Row, string>, ...key: readonly string[]): boolean;
-  /** Deletes what ends at once when this row is deleted, even if that can come back. Hidden rows too. */
+  /** Deletes the rows, including hidden ones, that reference this row and must not outlive even its soft deletion. */
   endWith<Row extends VersionedRow>(table: TableDefinition<Row, string>, ...key: readonly string[]): void;
   append<Row extends object>(history: TableDefinition<Row, never>, row: Row): void;
   emit(event: DomainEvent): void;
-  /** Never lowers it. */
+  /** Raises the cluster version. Never lowers it. */
   raiseClusterVersion(version: number): void;
 }
 
-/** In characters, see `weightOf`. Part of what commands do, so it can only change with their versions. */
+/**
+ * The batch size for `deleteChildBatch`, in characters (see `weightOf`). It affects what commands do, so it can change
+ * only with new command versions.
+ */
 const deletedTogether = 400_000;
 
 /**
- * A table as a command sees and changes it. A class, because V8 makes a hidden class for each object literal with a
- * getter, and that keeps all that the object refers to, here every row of the command, until the whole heap is
- * collected.
+ * A table as a command sees and changes it. This is a class because V8 creates a hidden class for each object literal
+ * with a getter, which retains everything the object references (here, every row of the command) until the next major
+ * garbage collection.
  */
 class ChangingTable<Row extends object, Indexes extends string> implements WritableTable<Row, Indexes> {
   constructor(
@@ -70,7 +73,7 @@ class ChangingTable<Row extends object, Indexes extends string> implements Writa
     return this.view.find(unique, ...values);
   }
 
-  /** A copy, because an applier may change the table while iterating over it. */
+  /** Returns a copy, because `apply` may change the table while iterating over it. */
   all(options?: ListOptions): Iterable<Row> {
     return [...this.view.all(options)];
   }
@@ -93,9 +96,9 @@ class ChangingTable<Row extends object, Indexes extends string> implements Writa
 }
 
 /**
- * The changes of one command. They are visible to the command at once and to nobody else: apply is synchronous, and
- * `discard` undoes them in reverse order. A write-through journal instead of a shadow copy, so that reads inside an
- * applier go through the very same indexes as all other reads.
+ * The changes of one command. They are visible to that command immediately and to nothing else, because `apply` is
+ * synchronous and `discard` undoes them in reverse order. Changes are written through with an undo log rather than to a
+ * shadow copy, so that reads inside `apply` use the same indexes as all other reads.
  */
 export class Transaction implements WritableState {
   readonly #undo: (() => void)[] = [];
@@ -140,7 +143,7 @@ export class Transaction implements WritableState {
 
   deleteSomeOf<Row extends VersionedRow>({ name }: TableDefinition<Row, string>, ...key: readonly string[]): boolean {
     let weight = 0;
-    // In the order of the names, because that of the features may differ between builds.
+    // Sort by table name, because the order of features may differ between builds.
     const cascades = this.state.references
       .filter(({ to, onDelete }) => to.name === name && onDelete === 'cascade')
       .sort((a, b) => (a.from.name < b.from.name ? -1 : 1));
@@ -191,7 +194,7 @@ export class Transaction implements WritableState {
     this.#events.push(event);
   }
 
-  /** Makes the changes part of the state's hash: each row is hashed once, however often the command wrote it. */
+  /** Adds the changes to the state hash. Each row is hashed once, no matter how often the command wrote it. */
   commit(): void {
     for (const { table, before, after } of this.changes) {
       if (table.kind === 'current') this.state.hash.change(table, before, after);
@@ -208,8 +211,8 @@ export class Transaction implements WritableState {
 
   #put<Row extends VersionedRow>(table: Table<Row>, given: Row): Row {
     const row = shapeRow(table.definition, given);
-    // The dry run finds this too, unless it rejected the command for a reason that no longer exists when the command is
-    // applied.
+    // The dry run catches this too, unless it rejected the command for a reason that no longer holds when the command
+    // is applied.
     const tooLong = table.unindexable(row);
     if (tooLong) reject('validation-failed', `The value of ${tooLong} is longer than ${maxIndexedBytes} bytes.`);
     const taken = table.takenUnique(row);

@@ -5,7 +5,7 @@ import type { StatePosition } from '../state-machine';
 import type { ClusterSuccession } from './succeed-cluster.command';
 import { succeedCluster } from './succeed-cluster.command';
 
-/** The first entry of the new cluster, after `last`. It records whose state the cluster continues. */
+/** Builds the new cluster's first entry, which follows `last` and records which cluster's state it continues. */
 export function firstEntry(
   last: Pick<StatePosition, 'index' | 'term' | 'lastAtMs'>,
   payload: ClusterSuccession,

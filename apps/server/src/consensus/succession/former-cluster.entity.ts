@@ -2,7 +2,7 @@ import { Column, Entity, PrimaryColumn } from 'typeorm';
 import { safeInteger } from '../../database/columns';
 import { StampedEntity } from '../../database/stamped.entity';
 
-/** How a cluster took over the state of another one. */
+/** How a cluster took over another cluster's state. */
 export type Succession = 'restored' | 'recovered';
 
 @Entity({

@@ -4,14 +4,14 @@ import type { MachineWithLog } from '../../../../../test/support/state-machine';
 import { GivenIndexes } from './given-indexes';
 import { succeedCluster } from './succeed-cluster.command';
 
-/** A state at this index. */
+/** Returns a state machine at this index. */
 function machineAt(index: number): MachineWithLog {
   const log = aMachine();
   log.machine.restore({ ...log.machine.position, index }, '');
   return log;
 }
 
-/** A new cluster continues with this state, as after a restore. */
+/** Continues this state in a new cluster, as a restore does. */
 function succeeded(log: MachineWithLog, former: string, clusterId: string): GivenIndexes {
   const lastIndex = log.index;
   log.machine.restore({ ...log.machine.position, index: startIndexOf(clusterId, lastIndex) }, '');
@@ -30,21 +30,21 @@ const refused = (given: GivenIndexes, indexes: readonly number[]): readonly numb
     }
   });
 
-describe('the indexes that a state knows', () => {
-  it('are all up to its own in a cluster of release 0.1', () => {
+describe('IssuedIndexes', () => {
+  it('accepts every index up to the current one in a cluster created by release 0.1', () => {
     const given = new GivenIndexes('one', () => machineAt(40).machine);
     expect(given.ownFrom).toBe(1);
     expect(refused(given, [0, 1, 2, 40])).toEqual([]);
   });
 
-  it('begin where the log of its cluster started, and 0 and 1 ask for nothing', () => {
+  it("rejects indexes below the cluster's start index, except 0 and 1", () => {
     const start = startIndexOf('one');
     const given = new GivenIndexes('one', () => machineAt(start + 9).machine);
     expect(given.ownFrom).toBe(start + 1);
     expect(refused(given, [0, 1, 2, 40, start, start + 1, start + 9])).toEqual([2, 40, start]);
   });
 
-  it('are those of every former cluster up to where its state was taken over', () => {
+  it("accepts a former cluster's indexes up to the point where its state was taken over", () => {
     const start = startIndexOf('one');
     const log = machineAt(start + 9);
     succeeded(log, 'one', 'two');
@@ -59,7 +59,7 @@ describe('the indexes that a state knows', () => {
     ]);
   });
 
-  it('are those of a former cluster of release 0.1, whose log began with entry 1', () => {
+  it('accepts the indexes of a former release 0.1 cluster, whose log started at entry 1', () => {
     const given = succeeded(machineAt(40), 'one', 'two');
     expect(refused(given, [2, 40, 41, 1_000_000_041])).toEqual([41, 1_000_000_041]);
   });

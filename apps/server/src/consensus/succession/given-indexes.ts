@@ -4,8 +4,8 @@ import type { StateMachine } from '../state-machine';
 import { formerClusters } from './former-clusters.table';
 
 /**
- * The log indexes that have a meaning in this state: those of its own cluster, and those of the clusters that it
- * continues, up to the index at which each was taken over. All others are foreign.
+ * The log indexes that are meaningful in this state: those issued by this cluster, and those issued by its predecessors
+ * up to the index at which each was taken over. All other indexes are foreign.
  */
 export class GivenIndexes {
   readonly #startIndex: number;
@@ -17,7 +17,7 @@ export class GivenIndexes {
     this.#startIndex = startIndexOf(clusterId);
   }
 
-  /** The first index of this cluster's own log. Some of those below it are foreign. */
+  /** The first index of this cluster's own log. Some lower indexes are foreign. */
   get ownFrom(): number {
     const { state, position } = this.machine();
     let from = 0;
@@ -26,8 +26,8 @@ export class GivenIndexes {
   }
 
   /**
-   * Rejects `index-not-reached` for a foreign index below that of this state. No cluster gives 0 or 1 to a write:
-   * programs send them to say that any state is good enough.
+   * Rejects a foreign index below this cluster's own range with `index-not-reached`. Indexes 0 and 1 are always
+   * accepted: no write ever gets them, and clients send them to mean that any state will do.
    */
   refuseForeign(index: number): void {
     if (index <= 1 || index >= this.ownFrom) return;
@@ -35,19 +35,19 @@ export class GivenIndexes {
     const formers = [...state.of(formerClusters).all()].sort((a, b) => a.lastIndex - b.lastIndex);
     const [oldest = { clusterId: this.clusterId, lastIndex: position.index }] = formers;
     if (index < firstIndex(startIndexOf(oldest.clusterId), oldest.lastIndex))
-      refuse(`${index} was given by another cluster`);
+      refuse(`${index} was issued by another cluster`);
     for (const { clusterId, succession, lastIndex, nextIndex } of formers) {
       if (index <= lastIndex || index >= nextIndex) continue;
-      const what = `${index} was given by the former cluster ${clusterId}, of which this one has the state up to ${lastIndex}`;
-      refuse(`${what} (${succession}): what was written there is not in it`);
+      const what = `${index} was issued by the former cluster ${clusterId}, whose state this cluster has only up to index ${lastIndex}`;
+      refuse(`${what} (${succession}): that write is not included`);
     }
   }
 }
 
 /**
- * The first index of a cluster that began empty. Clusters of release 0.1 began with entry 1, and never reached a start
- * index.
+ * Returns the first index of a cluster that started empty. Clusters created by release 0.1 started at entry 1 and never
+ * reached a start index.
  */
 const firstIndex = (startIndex: number, lastIndex: number): number => (lastIndex < startIndex ? 1 : startIndex + 1);
 
-export const refuse = (why: string): never => reject('index-not-reached', `${why}. Read without this index.`);
+export const refuse = (why: string): never => reject('index-not-reached', `${why}. Retry the read without this index.`);

@@ -4,14 +4,14 @@ import type { Succession } from './former-cluster.entity';
 import { formerClusters } from './former-clusters.table';
 
 export interface ClusterSuccession {
-  /** The id of the former cluster. */
+  /** The ID of the former cluster. */
   readonly clusterId: string;
   readonly succession: Succession;
   /** The log index up to which its state was taken over. */
   readonly lastIndex: number;
 }
 
-/** The first entry of a cluster that continues the state of another one. */
+/** The first entry of a cluster that continues another cluster's state. */
 export const succeedCluster = defineCommand<ClusterSuccession, null>({
   type: 'cluster.succeed',
   version: 1,
