@@ -1,8 +1,9 @@
-# Three nodes, each with a PostgreSQL of its own, watched by Prometheus, Alertmanager, Jaeger, Loki and Grafana; with --profile dev, one
-# node more that starts anew with each change of the sources; with --profile shared, three replicas on one PostgreSQL instead of
-# nodes with data of their own. docs/operate/docker.md tells how to start each.
+# Three nodes with one PostgreSQL each, plus Prometheus, Alertmanager, Jaeger, Loki and Grafana.
+# The dev profile adds a node that restarts when the sources change.
+# The shared profile adds three stateless replicas on one PostgreSQL.
+# See docs/operate/docker.md.
 
-# Bounded, and under the name of the service, by which the collector of logs knows what to take.
+# Limit the log size, and add the service label that Alloy selects by.
 x-logging: &logging
   driver: json-file
   options:
@@ -18,7 +19,7 @@ x-node: &node
   tmpfs: [/tmp]
   cap_drop: [ALL]
   security_opt: ['no-new-privileges:true']
-  # A node ends by itself within 10 s, and hands leadership over first.
+  # A graceful shutdown takes up to 10 s.
   stop_grace_period: 15s
   logging:
     <<: *logging
@@ -40,7 +41,7 @@ x-node-environment: &node-environment
   LOG_LEVEL: ${LOG_LEVEL:-info}
   REDIS_URL: redis://:${REDIS_PASSWORD:?run the commands of docs/operate/docker.md}@redis:6379/0
   REDIS_MIRROR: ${REDIS_MIRROR:-false}
-  # What asks to be traced is traced, and of the rest one in ten; nothing waits for Jaeger.
+  # Sample one request in ten unless the caller decides. Requests never wait for Jaeger.
   OTEL_EXPORTER_OTLP_ENDPOINT: http://jaeger:4318
   OTEL_TRACES_SAMPLER: parentbased_traceidratio
   OTEL_TRACES_SAMPLER_ARG: ${OTEL_TRACES_SAMPLER_ARG:-0.1}
@@ -62,7 +63,7 @@ x-database: &database
     retries: 10
 
 services:
-  # The nodes share their limits of requests through it, and go on without it: nothing depends on it.
+  # Shares rate limits between the nodes. They work without it, so no service depends on it.
   redis:
     image: redis:8-alpine
     restart: unless-stopped
@@ -177,7 +178,7 @@ services:
     networks: [monitoring]
     depends_on: [prometheus, loki, jaeger]
 
-  # Keeps traces in memory: they are gone when it ends.
+  # Keeps traces in memory, so a restart loses them.
   jaeger:
     image: jaegertracing/jaeger:2.9.0
     restart: unless-stopped
@@ -202,7 +203,7 @@ services:
       - loki:/loki
     networks: [monitoring]
 
-  # Root without any capability, because what Docker writes belongs to root.
+  # Runs as root, without capabilities, because Docker's log files belong to root.
   alloy:
     image: grafana/alloy:v1.10.1
     restart: unless-stopped
@@ -219,7 +220,7 @@ services:
     networks: [monitoring]
     depends_on: [loki]
 
-  # docker compose --profile dev up dev: a node by itself that is built and started anew whenever a source changes.
+  # A single node that rebuilds and restarts when the sources change: docker compose --profile dev up dev.
   dev:
     image: config-guardian-dev:${CONFIG_GUARDIAN_VERSION:-local}
     profiles: [dev]
@@ -253,7 +254,7 @@ services:
     profiles: [dev]
     volumes: ['postgres-dev:/var/lib/postgresql']
 
-  # docker compose --profile shared up balancer: replicas without data of their own, which share a PostgreSQL that has their log too.
+  # Stateless replicas that keep their log in a shared PostgreSQL: docker compose --profile shared up balancer.
   replica:
     <<: *node
     profiles: [shared]
@@ -273,7 +274,7 @@ services:
       postgres-shared:
         condition: service_healthy
 
-  # One server, to try it. What you run in earnest has a standby.
+  # A single server for evaluation. Production needs a synchronous standby.
   postgres-shared:
     <<: *database
     profiles: [shared]

@@ -1,5 +1,5 @@
-# critical wakes somebody, warning waits for the morning. Both receivers only show alerts on port 9093 until you give them
-# a way to reach you, such as webhook_configs or email_configs.
+# Critical alerts go to the receiver "now", and warnings to "morning". Until you add webhook_configs, email_configs or
+# similar, alerts only appear in the UI on port 9093.
 route:
   receiver: morning
   group_by: [namespace, service]
@@ -12,7 +12,7 @@ route:
       group_wait: 10s
       repeat_interval: 1h
 inhibit_rules:
-  # What follows from a cluster that cannot decide is not told beside it.
+  # Suppress the symptoms of a lost leader or quorum.
   - source_matchers: [alertname=~"ConfigGuardianNoLeader|ConfigGuardianMajorityLost"]
     target_matchers:
       - alertname=~"ConfigGuardian(Errors|WritesStall|Member.*|.*LatencyBurns.*|ElectionsRepeat)"
@@ -24,7 +24,7 @@ inhibit_rules:
     target_matchers:
       - alertname=~"ConfigGuardian(Errors|WritesStall|NoLeader|LeaderUnknown|Member.*|Database(Down|Lags)|.*LatencyBurns.*|ElectionsRepeat)"
     equal: [namespace, service]
-  # The fast burn says it already.
+  # A fast-burn alert makes the slow-burn alert redundant.
   - source_matchers: [alertname="ConfigGuardianReadLatencyBurnsFast"]
     target_matchers: [alertname="ConfigGuardianReadLatencyBurnsSlow"]
     equal: [namespace, service]

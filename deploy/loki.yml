@@ -1,4 +1,4 @@
-# One process that keeps two weeks of logs on its own disk.
+# Single-process Loki that keeps logs on local disk for two weeks.
 auth_enabled: false
 server:
   http_listen_port: 3100

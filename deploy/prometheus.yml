@@ -8,14 +8,14 @@ alerting:
     - static_configs:
         - targets: ['alertmanager:9093']
 scrape_configs:
-  # The rules tell clusters apart by namespace and service, which the Prometheus operator sets on Kubernetes.
+  # The rules identify a cluster by the namespace and service labels. On Kubernetes, the Prometheus operator sets them.
   - job_name: config-guardian
     static_configs:
       - targets: ['node-1:8080', 'node-2:8080', 'node-3:8080']
         labels:
           namespace: compose
           service: config-guardian
-    # Replicas that share a database are a cluster of their own; they are there with --profile shared.
+    # The replicas started by --profile shared form a separate cluster.
     dns_sd_configs:
       - names: [replica]
         type: A

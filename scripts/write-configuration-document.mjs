@@ -1,4 +1,4 @@
-// Writes docs/reference/configuration.md from the table of variables in the build.
+// Generates docs/reference/configuration.md from the compiled settings.
 import { writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';

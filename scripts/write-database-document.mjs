@@ -1,4 +1,4 @@
-// Writes docs/internals/database.md from the entities of the build.
+// Generates docs/internals/database.md from the compiled entities.
 import { writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';

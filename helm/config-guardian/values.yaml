@@ -1,38 +1,41 @@
-# values.schema.json holds what each takes; README.md explains the choices.
+# See README.md for guidance. values.schema.json validates these values.
 image:
   repository: config-guardian
-  tag: '' # the appVersion of the chart
-  digest: '' # sha256:..., which wins over the tag
+  tag: '' # defaults to the chart's appVersion
+  digest: '' # sha256:...; takes precedence over the tag
   pullPolicy: IfNotPresent
 imagePullSecrets: []
 fullnameOverride: ''
 
-# Members. The first `initial` form the cluster, once; pods beyond them join it. Do not change `initial` after the first installation.
+# Voting nodes. The first `initial` pods form the cluster, and any others join it. Never change `initial` after
+# installation.
 members:
   count: 3
   initial: 3
-  # Pods whose volume was lost, each with the new NODE_ID under which it joins: { config-guardian-1: config-guardian-1b }
+  # New node IDs for pods that lost their volume, such as { config-guardian-1: config-guardian-1b }.
   renamed: {}
-# true: all pods run without their nodes, for npm run recover and restore (README.md).
+# Start the pods without their nodes, to run recover or restore.
 maintenance: false
 clusterDomain: cluster.local
 
-# Read replicas: learners, which answer everything and have no vote. As many as their CPU asks for, from min to max; README.md tells
-# what becomes of one that is scaled away.
+# Non-voting read replicas, autoscaled by CPU between min and max.
 replicas:
   enabled: false
   min: 2
   max: 6
-  # Of the CPU that a node requests below, in the mean of all.
+  # Average CPU use, as a percentage of the request below.
   targetCpuPercent: 70
   resources:
     requests: { cpu: 250m, memory: 512Mi }
     limits: { memory: 1Gi }
   service: { type: ClusterIP, annotations: {} }
 
-# embedded: PostgreSQL inside the node; sidecar: beside it in the pod; external: one database for each member, in a Secret of yours.
-# shared: a highly available PostgreSQL of yours for all, which keeps their log too: members are a Deployment without volumes
-# (docs/operate/topologies.md). `members.initial`, `members.renamed`, `replicas`, `storage` and `raftTls` are for the other three.
+# mode is one of:
+# - sidecar: a PostgreSQL container in each pod
+# - embedded: PostgreSQL inside the node's container
+# - external: your own database for each node
+# - shared: your own highly available PostgreSQL for all nodes, which then run as a Deployment without volumes
+# members.initial, members.renamed, replicas, storage and raftTls do not apply to shared.
 database:
   mode: sidecar
   sidecar:
@@ -42,18 +45,15 @@ database:
       limits: { memory: 512Mi }
     storage: { size: 10Gi, storageClass: '' }
   external:
-    # A key for each pod, such as config-guardian-0, with the URL of its own database.
+    # A Secret that maps each pod name, such as config-guardian-0, to the URL of its database.
     existingSecret: ''
 
 secret:
-  # A Secret with the keys cluster-secret, admin-password and, for the sidecar, postgres-password; with jwt-secrets, password-peppers,
-  # security-notices-url, oidc-client-secret, secrets-keys and otlp-headers when jwtSecrets, passwordPeppers, securityNotices,
-  # oidcClientSecret, secretsKeys and otlpHeaders are true. For a shared database: database-url, admin-password and jwt-secrets, and
-  # no cluster-secret.
+  # The name of your own Secret. README.md lists the required keys.
   existingSecret: ''
-  # A SecretProviderClass of the Secrets Store CSI driver that makes existingSecret; README.md has one.
+  # The SecretProviderClass that creates existingSecret, if you use the Secrets Store CSI driver.
   providerClass: ''
-  # Without existingSecret the chart makes it of these.
+  # Without existingSecret, the chart creates a Secret from these values.
   clusterSecret: ''
   adminPassword: ''
   postgresPassword: ''
@@ -64,46 +64,46 @@ secret:
   oidcClientSecret: ''
   secretsKeys: ''
   otlpHeaders: ''
-# Whether the Secret has jwt-secrets; without it they are derived from the cluster secret. For a shared database it always has.
+# Use the Secret's jwt-secrets key instead of deriving a key from the cluster secret. Always on with a shared database.
 jwtSecrets: false
-# Whether it has password-peppers (docs/admin/users-and-roles.md#limits-on-failed-logins) and security-notices-url (docs/admin/users-and-roles.md#notices-to-users).
+# Use the Secret's password-peppers and security-notices-url keys (docs/admin/users-and-roles.md).
 passwordPeppers: false
 securityNotices: false
-# Whether it has oidc-client-secret (docs/admin/sso.md; the other OIDC_* are in config) and secrets-keys, without which configs can
-# have no secrets (docs/guides/secrets.md).
+# Use the Secret's oidc-client-secret key (docs/admin/sso.md; set the other OIDC_* variables under config), and its
+# secrets-keys key, which is required to store secrets (docs/guides/secrets.md).
 oidcClientSecret: false
 secretsKeys: false
-# Whether it has otlp-headers: OTEL_EXPORTER_OTLP_HEADERS, the credential for the receiver of telemetry.
+# Use the Secret's otlp-headers key as OTEL_EXPORTER_OTLP_HEADERS, to authenticate to the telemetry collector.
 otlpHeaders: false
 
-# Any variable of docs/reference/configuration.md that is no secret.
+# Any non-secret variable from docs/reference/configuration.md.
 config:
   LOG_LEVEL: info
 
-# HTTPS of the API: a Secret with tls.crt, tls.key and, for the ServiceMonitor, ca.crt, as cert-manager makes it.
+# HTTPS for the API: a Secret with tls.crt, tls.key and, for the ServiceMonitor, ca.crt (cert-manager's format).
 tls:
   existingSecret: ''
 
-# Mutual TLS between the members: a Secret with tls.crt, tls.key and ca.crt, as cert-manager makes it.
+# Mutual TLS between nodes: a Secret with tls.crt, tls.key and ca.crt (cert-manager's format).
 raftTls:
   existingSecret: ''
 
-# A Secret with redis-url: the members share their limits through that Redis; mirror: and copy the configs to it.
+# A Secret with a redis-url key enables shared rate limits. mirror also copies configs to Redis.
 redis: { existingSecret: '', mirror: false }
 
 storage: { size: 10Gi, storageClass: '' }
-# Node takes half of the memory limit and 48 MiB for its heap, and up to 200 MiB beside it (docs/reference/performance.md). With
-# database.mode embedded, PostgreSQL is within the same limit: raise it.
+# Node.js caps its heap at half the memory limit plus 48 MiB, and uses up to 200 MiB more
+# (docs/reference/performance.md). Raise the limit for database.mode embedded, where PostgreSQL shares it.
 resources:
   requests: { cpu: 250m, memory: 512Mi }
   limits: { memory: 1Gi }
 terminationGracePeriodSeconds: 30
-# Before a member is told to stop: so long clients may still be sent to it.
+# Delay before shutdown, so that load balancers can stop sending traffic.
 drainSeconds: 5
 podAnnotations: {}
 nodeSelector: {}
 tolerations: []
-# hard: no two members on one machine; soft: rather not.
+# hard requires a separate machine for each node; soft prefers one.
 antiAffinity: soft
 topologySpreadConstraints: []
 
@@ -115,7 +115,7 @@ ingress:
   enabled: false
   className: ''
   host: ''
-  # What is to be reached from outside; /metrics and /docs need not be.
+  # Paths to expose. /metrics and /docs can stay private.
   paths: [/]
   tlsSecret: ''
   annotations: {}
@@ -123,20 +123,20 @@ podDisruptionBudget:
   enabled: true
 networkPolicy:
   enabled: true
-  # Who may call the API: peers of a NetworkPolicy; empty for everybody in the cluster.
+  # NetworkPolicy peers that may call the API. Empty allows the whole cluster.
   clients: []
-  # The namespace of Prometheus, when clients are restricted.
+  # Prometheus's namespace. Needed if clients is set.
   monitoringNamespace: ''
 serviceMonitor:
   enabled: false
   interval: 15s
   labels: {}
-  # With tls: how Prometheus checks the certificate; by default against its ca.crt, as the name of the client service.
+  # How Prometheus verifies the API certificate. Defaults to ca.crt and the client Service's name.
   tlsConfig: {}
 prometheusRule:
   enabled: false
   labels: {}
-  # Put before docs/runbook.md in runbook_url.
+  # Prefix for docs/runbook.md in each alert's runbook_url.
   runbookBaseUrl: ''
 dashboards:
   enabled: false

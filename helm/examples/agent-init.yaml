@@ -1,5 +1,5 @@
-# Files for a service that reads its configs once: the agent writes them before each start, and ends. A CronJob, a Job or a
-# Deployment does the same. docs/clients/agent.md explains it. Replace both images, and `report` by the name of your service.
+# The agent as an init container: it writes the config files and exits. Use this for a CronJob, Job or Deployment that
+# reads its configs once. Replace both images, and `report` with your service's name. See docs/clients/agent.md.
 apiVersion: batch/v1
 kind: CronJob
 metadata:

@@ -1,5 +1,5 @@
-# The agent beside a service: Kubernetes starts it first, and the service when the files are there. docs/clients/agent.md
-# explains it. Replace both images, and `shop` by the name of your service. Its API key is in the Secret shop-api-key.
+# The agent as a sidecar: the service starts once the config files exist. Replace both images, and `shop` with your
+# service's name. The API key is in the Secret shop-api-key. See docs/clients/agent.md.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -14,7 +14,7 @@ spec:
       labels:
         app: shop
     spec:
-      # For `--signal`: the agent sees the processes of the service, and may signal those of its own user.
+      # Needed for `--signal`. Both containers must also run as the same user.
       shareProcessNamespace: true
       securityContext:
         runAsNonRoot: true
@@ -26,7 +26,7 @@ spec:
       initContainers:
         - name: configs
           image: config-guardian:0.4.0 # x-release-please-version
-          # With this, an init container runs on beside the service.
+          # Makes this init container a sidecar.
           restartPolicy: Always
           command: [cg, agent]
           args:
@@ -70,7 +70,7 @@ spec:
             capabilities:
               drop: [ALL]
           volumeMounts:
-            # The folder, not a file in it: Kubernetes would keep the first version of a mounted file.
+            # Mount the directory, because Kubernetes does not update individually mounted files.
             - name: configs
               mountPath: /configs
               readOnly: true

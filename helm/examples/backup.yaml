@@ -1,5 +1,5 @@
-# Every night a backup into a volume of its own, which keeps the newest 14. docs/operate/backup.md explains it.
-# The volume is to be of another storage than those of the nodes. Replace `image` by that of the nodes.
+# Takes a nightly backup and keeps the latest 14. Use different storage than for the nodes' volumes, and set `image` to
+# your nodes' image. See docs/operate/backup.md.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:

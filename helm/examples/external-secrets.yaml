@@ -1,4 +1,5 @@
-# External Secrets Operator: keeps the Secret config-guardian-secrets as the vault has it. helm/config-guardian/README.md explains it.
+# Syncs the Secret config-guardian-secrets from a vault with the External Secrets Operator.
+# See helm/config-guardian/README.md.
 apiVersion: external-secrets.io/v1
 kind: ExternalSecret
 metadata:
@@ -12,7 +13,7 @@ spec:
   target:
     name: config-guardian-secrets
     creationPolicy: Owner
-    # What the nodes run with stays when this object is deleted by mistake.
+    # Keep the Secret if a value disappears from the vault, so that nodes can still restart.
     deletionPolicy: Retain
   data:
     - secretKey: cluster-secret

@@ -1,5 +1,5 @@
-# Secrets Store CSI driver with Vault: each pod mounts this class (secret.providerClass), and the driver makes the Secret
-# config-guardian-secrets of it. helm/config-guardian/README.md explains it.
+# Creates the Secret config-guardian-secrets from Vault with the Secrets Store CSI driver. Set secret.providerClass to
+# this class. See helm/config-guardian/README.md.
 apiVersion: secrets-store.csi.x-k8s.io/v1
 kind: SecretProviderClass
 metadata:
@@ -9,7 +9,7 @@ spec:
   provider: vault
   parameters:
     vaultAddress: https://vault.example.com:8200
-    # A role of Vault's Kubernetes authentication, bound to the service account config-guardian of this namespace.
+    # A Vault Kubernetes auth role, bound to the service account config-guardian in this namespace.
     roleName: config-guardian
     objects: |
       - objectName: cluster-secret

@@ -1,5 +1,5 @@
-# External Secrets Operator: a config as a Secret of Kubernetes, for services that take their settings from one. Each member of
-# the config checkout becomes a key of the Secret shop-checkout. docs/clients/agent.md explains it.
+# Syncs a config to a Kubernetes Secret with the External Secrets Operator. Each field of the config checkout becomes a
+# key of the Secret shop-checkout. See docs/clients/agent.md.
 apiVersion: external-secrets.io/v1
 kind: SecretStore
 metadata:
@@ -10,7 +10,7 @@ spec:
       url: 'http://config-guardian.config:8080/v1/read/{{ .remoteRef.key }}?raw=true'
       headers:
         X-API-Key: '{{ index .project "api-key" }}'
-      # The whole answer.
+      # Use the whole response body.
       result: {}
       secrets:
         - name: project
@@ -28,7 +28,7 @@ spec:
     name: config-guardian
   target:
     name: shop-checkout
-    # What the service runs with stays when somebody deletes the config.
+    # Keep the Secret if the config is deleted.
     deletionPolicy: Retain
   dataFrom:
     - extract:

@@ -85,7 +85,7 @@ metadata:
     app.kubernetes.io/component: peers
 spec:
   clusterIP: None
-  # Members find each other before any of them is ready, and Prometheus sees those that are not.
+  # Nodes must find each other before they are ready, and Prometheus must scrape unready nodes.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/name: config-guardian
@@ -115,7 +115,7 @@ metadata:
 spec:
   replicas: 1
   serviceName: config-guardian-peers
-  # A cluster forms when all its first members are there.
+  # The cluster forms only once all initial nodes are running.
   podManagementPolicy: Parallel
   selector:
     matchLabels:
@@ -160,7 +160,7 @@ spec:
         - name: node
           image: config-guardian:0.4.0
           imagePullPolicy: IfNotPresent
-          # The first members form the cluster; those that are added later, or come back without their disk under a new name, join it.
+          # The initial nodes form the cluster. Added and renamed nodes join it.
           command: [sh, -c]
           args:
             - |
@@ -221,7 +221,7 @@ spec:
             failureThreshold: 2
           lifecycle:
             preStop:
-              # Clients are sent elsewhere first; the SIGTERM that follows hands leadership over and ends within 10 s.
+              # Wait until traffic has drained. The node then gets SIGTERM, and shuts down within 10 s.
               exec:
                 command: [sleep, "5"]
           securityContext:

@@ -13,7 +13,7 @@ metadata:
     helm.sh/chart: config-guardian-0.4.0
 data:
   LOG_LEVEL: "info"
-  # Here and not in the pods, so that a change restarts none: the one that cannot start reads it when it tries again.
+  # Kept out of the pod template so that a change restarts no pods. The failing pod reads it on its next attempt.
   RENAMED_MEMBERS: config-guardian-1=config-guardian-1b
 ---
 # templates/networkpolicy.yaml
@@ -35,7 +35,7 @@ spec:
       app.kubernetes.io/instance: config-guardian
   policyTypes: [Ingress]
   ingress:
-    # Members among each other.
+    # Peer traffic between nodes.
     - from:
         - podSelector:
             matchLabels:
@@ -63,7 +63,7 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: config-guardian-0.4.0
 spec:
-  # One at a time, whatever the size: the next may go when this one has caught up.
+  # Evict one pod at a time, regardless of the cluster size, so that each can catch up first.
   maxUnavailable: 1
   selector:
     matchLabels:
@@ -124,7 +124,7 @@ metadata:
     app.kubernetes.io/component: peers
 spec:
   clusterIP: None
-  # Members find each other before any of them is ready, and Prometheus sees those that are not.
+  # Nodes must find each other before they are ready, and Prometheus must scrape unready nodes.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/name: config-guardian
@@ -154,7 +154,7 @@ metadata:
 spec:
   replicas: 3
   serviceName: config-guardian-peers
-  # A cluster forms when all its first members are there.
+  # The cluster forms only once all initial nodes are running.
   podManagementPolicy: Parallel
   selector:
     matchLabels:
@@ -196,7 +196,7 @@ spec:
                     app.kubernetes.io/instance: config-guardian
                     app.kubernetes.io/component: member
       initContainers:
-        # Restarts always: starts before the node, and ends after it.
+        # A native sidecar: starts before the node and stops after it.
         - name: postgres
           image: postgres:18-alpine
           restartPolicy: Always
@@ -244,7 +244,7 @@ spec:
         - name: node
           image: config-guardian:0.4.0
           imagePullPolicy: IfNotPresent
-          # The first members form the cluster; those that are added later, or come back without their disk under a new name, join it.
+          # The initial nodes form the cluster. Added and renamed nodes join it.
           command: [sh, -c]
           args:
             - |
@@ -312,7 +312,7 @@ spec:
             failureThreshold: 2
           lifecycle:
             preStop:
-              # Clients are sent elsewhere first; the SIGTERM that follows hands leadership over and ends within 10 s.
+              # Wait until traffic has drained. The node then gets SIGTERM, and shuts down within 10 s.
               exec:
                 command: [sleep, "5"]
           securityContext:

@@ -33,7 +33,7 @@ spec:
       app.kubernetes.io/instance: config-guardian
   policyTypes: [Ingress]
   ingress:
-    # Members among each other.
+    # Peer traffic between nodes.
     - from:
         - podSelector:
             matchLabels:
@@ -61,7 +61,7 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: config-guardian-0.4.0
 spec:
-  # One at a time, whatever the size: the next may go when this one has caught up.
+  # Evict one pod at a time, regardless of the cluster size, so that each can catch up first.
   maxUnavailable: 1
   selector:
     matchLabels:
@@ -122,7 +122,7 @@ metadata:
     app.kubernetes.io/component: peers
 spec:
   clusterIP: None
-  # Members find each other before any of them is ready, and Prometheus sees those that are not.
+  # Nodes must find each other before they are ready, and Prometheus must scrape unready nodes.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/name: config-guardian
@@ -152,7 +152,7 @@ metadata:
 spec:
   replicas: 3
   serviceName: config-guardian-peers
-  # A cluster forms when all its first members are there.
+  # The cluster forms only once all initial nodes are running.
   podManagementPolicy: Parallel
   selector:
     matchLabels:
@@ -194,7 +194,7 @@ spec:
                     app.kubernetes.io/instance: config-guardian
                     app.kubernetes.io/component: member
       initContainers:
-        # Restarts always: starts before the node, and ends after it.
+        # A native sidecar: starts before the node and stops after it.
         - name: postgres
           image: postgres:18-alpine
           restartPolicy: Always
@@ -242,7 +242,7 @@ spec:
         - name: node
           image: config-guardian:0.4.0
           imagePullPolicy: IfNotPresent
-          # The first members form the cluster; those that are added later, or come back without their disk under a new name, join it.
+          # The initial nodes form the cluster. Added and renamed nodes join it.
           command: [sh, -c]
           args:
             - |
@@ -310,7 +310,7 @@ spec:
             failureThreshold: 2
           lifecycle:
             preStop:
-              # Clients are sent elsewhere first; the SIGTERM that follows hands leadership over and ends within 10 s.
+              # Wait until traffic has drained. The node then gets SIGTERM, and shuts down within 10 s.
               exec:
                 command: [sleep, "5"]
           securityContext:
@@ -353,7 +353,7 @@ spec:
                 path: admin-password
               - key: secrets-keys
                 path: secrets-keys
-        # As long as a pod mounts it the driver keeps the Secret of the other volumes.
+        # The CSI driver syncs the Secret only while a pod mounts this volume.
         - name: secrets-store
           csi:
             driver: secrets-store.csi.k8s.io

@@ -31,7 +31,7 @@ spec:
   replicas: 3
   strategy:
     rollingUpdate:
-      # A new one is ready before an old one goes, unless it may need the machine of that one.
+      # Start the new pod first, except with hard anti-affinity, where it may need the old pod's machine.
       maxUnavailable: 1
       maxSurge: 1
   selector:
@@ -127,7 +127,7 @@ spec:
             failureThreshold: 2
           lifecycle:
             preStop:
-              # Clients are sent elsewhere first; the SIGTERM that follows hands leadership over and ends within 10 s.
+              # Wait until traffic has drained. The node then gets SIGTERM, and shuts down within 10 s.
               exec:
                 command: [sleep, "5"]
           securityContext:
@@ -152,7 +152,7 @@ spec:
       volumes:
         - name: tmp
           emptyDir: {}
-        # For what is gathered on its way, such as a backup.
+        # Scratch space for temporary files, such as backups.
         - name: data
           emptyDir: {}
         - name: secret
@@ -205,7 +205,7 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: config-guardian-0.4.0
 spec:
-  # One at a time, whatever the size: the next may go when this one has caught up.
+  # Evict one pod at a time, regardless of the cluster size, so that each can catch up first.
   maxUnavailable: 1
   selector:
     matchLabels:
@@ -226,13 +226,13 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: config-guardian-0.4.0
 spec:
-  # Recording rules of one cluster, which is what has one pair of the labels namespace and service. The chart puts them into a
-  # PrometheusRule, docker-compose.yml mounts them as they are; npm run test:deploy runs them through promtool.
+  # A cluster is identified by its namespace and service labels. The chart wraps these rules in a PrometheusRule, and
+  # docker-compose.yml mounts them directly. npm run test:deploy tests them with promtool.
   groups:
     - name: config-guardian.records
       rules:
-        # The members with a vote: as the leader says, else those that are left. So one whose target is gone is still missed, and
-        # one that was removed is not. When none answers, its targets are counted.
+        # The number of voters according to the leader, or else to any node, or else the number of targets. This counts a
+        # voter whose target has disappeared, but not a removed one.
         - record: service:config_guardian_voters:max
           expr: |-
             max by (namespace, service) (
@@ -244,7 +244,7 @@ spec:
             max by (namespace, service) (config_guardian_raft_voters{job="config-guardian"} > 0)
               or
             count by (namespace, service) (up{job="config-guardian",component!="replica"})
-        # Those that answer. Read replicas and members that were removed decide nothing.
+        # Voters that are up. Excludes read replicas and removed nodes.
         - record: service:config_guardian_voters_up:sum
           expr: |-
             sum by (namespace, service) (
@@ -252,25 +252,25 @@ spec:
                 unless on (namespace, service, instance)
               config_guardian_raft_has_vote{job="config-guardian"} == 0
             )
-        # 1 where all replicas share a PostgreSQL that has their log: none of them is needed for a majority.
+        # 1 if the replicas share a PostgreSQL, in which case they need no quorum.
         - record: service:config_guardian_log_is_shared:max
           expr: max by (namespace, service) (config_guardian_log_is_shared{job="config-guardian"})
         - record: service:config_guardian_raft_commit_index:max
           expr: max by (namespace, service) (config_guardian_raft_commit_index{job="config-guardian"})
-        # What clients ask for: not the probes, not what is scraped, not the streams, which last as long as a client likes.
+        # Client requests, excluding probes, scrapes and long-lived streams.
         - record: service:config_guardian_http_requests:rate5m
           expr: |-
             sum by (namespace, service) (
               rate(config_guardian_http_request_duration_seconds_count{job="config-guardian",route!~"/health|/ready|/metrics|/v1/watch.*"}[5m])
             )
-        # 0, and not nothing, where no request has failed yet.
+        # Evaluates to 0 rather than no data if no request has failed yet.
         - record: service:config_guardian_http_errors:rate5m
           expr: |-
             sum by (namespace, service) (
               rate(config_guardian_http_request_duration_seconds_count{job="config-guardian",route!~"/health|/ready|/metrics|/v1/watch.*",status=~"5.."}[5m])
             )
             or 0 * service:config_guardian_http_requests:rate5m
-        # The share of reads that took longer than 100 ms.
+        # The fraction of reads slower than 100 ms.
         - record: service:config_guardian_read_slow:ratio_rate5m
           expr: |-
             1 - (
@@ -295,8 +295,8 @@ spec:
               sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_bucket{job="config-guardian",method="GET",route=~"/v1/read[^?]*",le="0.1"}[6h]))
               / (sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_count{job="config-guardian",method="GET",route=~"/v1/read[^?]*"}[6h])) > 0)
             )
-        # The share of changes that took longer than 500 ms, but for those that take long by their nature: what hashes a password,
-        # backups and membership, and schemas, which are checked against every config that uses them.
+        # The fraction of writes slower than 500 ms. Excludes inherently slow operations: password hashing, backups,
+        # membership changes, and schema updates, which revalidate configs.
         - record: service:config_guardian_write_slow:ratio_rate5m
           expr: |-
             1 - (
@@ -321,7 +321,7 @@ spec:
               sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_bucket{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/auth/.+|/v1/cluster/.+|/v1/schemas/.+|/v1/users.*",le="0.5"}[6h]))
               / (sum by (namespace, service) (rate(config_guardian_http_request_duration_seconds_count{job="config-guardian",method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/auth/.+|/v1/cluster/.+|/v1/schemas/.+|/v1/users.*"}[6h])) > 0)
             )
-        # How many they were: a share of a few requests says nothing.
+        # Absolute counts, because a ratio over a few requests is meaningless.
         - record: service:config_guardian_read_slow:increase1h
           expr: |-
             sum by (namespace, service) (increase(config_guardian_http_request_duration_seconds_count{job="config-guardian",method="GET",route=~"/v1/read[^?]*"}[1h]))
@@ -352,8 +352,8 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: config-guardian-0.4.0
 spec:
-  # Alerts of one cluster, which is what has one pair of the labels namespace and service. Each has a section in
-  # docs/runbook.md. Severity critical wakes somebody, warning waits for the morning.
+  # A cluster is identified by its namespace and service labels. Each alert has a section in docs/runbook.md.
+  # Critical alerts should page; warnings can wait for working hours.
   groups:
     - name: config-guardian.alerts
       rules:
@@ -363,8 +363,8 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: 'Prometheus scrapes no node of Config Guardian.'
-            description: 'No target has the job config-guardian: nothing below can be seen.'
+            summary: 'Prometheus has no Config Guardian targets.'
+            description: 'The job config-guardian has no targets, so no other alert can fire.'
             runbook_url: docs/runbook.md#configguardianabsent
         - alert: ConfigGuardianNoLeader
           expr: max by (namespace, service) (config_guardian_raft_is_leader{job="config-guardian"}) == 0
@@ -372,12 +372,12 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: 'No member leads {{ $labels.namespace }}/{{ $labels.service }}.'
-            description: 'Writes and linearizable reads are refused with 503 no-leader. An election takes about ELECTION_MS; this lasts longer.'
+            summary: '{{ $labels.namespace }}/{{ $labels.service }} has no leader.'
+            description: 'Writes and linearizable reads fail with 503 no-leader. A normal election takes only about ELECTION_MS.'
             runbook_url: docs/runbook.md#configguardiannoleader
         - alert: ConfigGuardianMajorityLost
-          # Who knows a leader is part of a majority, also when Prometheus does not scrape all of it. One replica of a shared
-          # database is enough; when none is left, nobody says that it is shared.
+          # A node that knows a leader proves that there is a quorum, even if Prometheus misses some targets. With a
+          # shared database one replica is enough; once all are down, log_is_shared disappears and the alert fires.
           expr: |-
             service:config_guardian_voters_up:sum * 2 <= service:config_guardian_voters:max
               unless on (namespace, service)
@@ -388,11 +388,11 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: 'Only a minority of the members of {{ $labels.namespace }}/{{ $labels.service }} answer.'
-            description: 'The others cannot decide anything. No acknowledged write is lost as long as the disks of a majority exist.'
+            summary: '{{ $labels.namespace }}/{{ $labels.service }} has lost its quorum.'
+            description: 'Writes fail until a majority of voters is back. No acknowledged write is lost while a majority of disks survives.'
             runbook_url: docs/runbook.md#configguardianmajoritylost
         - alert: ConfigGuardianMemberDown
-          # Replicas of a shared database come and go with each update.
+          # Exclude replicas on a shared database, which are replaced during every rollout.
           expr: |-
             service:config_guardian_voters_up:sum < service:config_guardian_voters:max
               unless on (namespace, service)
@@ -401,11 +401,11 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: 'A member of {{ $labels.namespace }}/{{ $labels.service }} is down; {{ $value }} answer.'
-            description: 'The cluster goes on, with one failure less in reserve.'
+            summary: 'A voter in {{ $labels.namespace }}/{{ $labels.service }} is down ({{ $value }} up).'
+            description: 'The cluster is still serving, but tolerates one failure fewer.'
             runbook_url: docs/runbook.md#configguardianmemberdown
         - alert: ConfigGuardianReplicaDown
-          # One that was scaled away is no target any more, so it is not missed.
+          # A scaled-down replica is no longer a target, so it does not fire this alert.
           expr: |-
             up{job="config-guardian",component="replica"} == 0
               or
@@ -414,8 +414,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: 'The replica {{ $labels.instance }} does not answer.'
-            description: 'It is meant to run. Nothing is at risk; the others do its share of the work.'
+            summary: 'Replica {{ $labels.instance }} is down.'
+            description: 'No data is at risk. The other nodes take over its traffic.'
             runbook_url: docs/runbook.md#configguardianreplicadown
         - alert: ConfigGuardianMemberNotReady
           expr: |-
@@ -429,8 +429,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: '{{ $labels.instance }} runs and is not ready.'
-            description: 'It answers every probe of /ready with 503: it is cut off from the majority, catches up, lacks its database, or holds another state.'
+            summary: '{{ $labels.instance }} is running but not ready.'
+            description: 'Every /ready probe returns 503. The node is cut off from the quorum, catching up, without its database, or has diverged.'
             runbook_url: docs/runbook.md#configguardianmembernotready
         - alert: ConfigGuardianMemberLags
           expr: |-
@@ -441,16 +441,16 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: '{{ $labels.instance }} has not applied what was committed two minutes ago.'
-            description: 'It stands at {{ $value }}. Local reads on it are old, and linearizable ones wait. If another member fails, it cannot take its place.'
+            summary: '{{ $labels.instance }} is more than two minutes behind in applying the log.'
+            description: 'Its applied index is {{ $value }}. Local reads are stale, linearizable reads wait, and it cannot stand in for a failed node.'
             runbook_url: docs/runbook.md#configguardianmemberlags
         - alert: ConfigGuardianStateDiffers
           expr: config_guardian_state_members_apart{job="config-guardian"} > 0
           labels:
             severity: critical
           annotations:
-            summary: '{{ $labels.instance }} sees {{ $value }} members with another state at the same index.'
-            description: 'The copies of the data differ. The minority has stopped serving; without a majority all have.'
+            summary: 'The state of {{ $labels.instance }} differs from {{ $value }} other nodes at the same log index.'
+            description: 'Nodes in the minority have stopped serving. If no majority agrees, all nodes have stopped.'
             runbook_url: docs/runbook.md#configguardianstatediffers
         - alert: ConfigGuardianCannotDecrypt
           expr: config_guardian_undecryptable_values{job="config-guardian"} > 0
@@ -459,7 +459,7 @@ spec:
             severity: critical
           annotations:
             summary: '{{ $labels.instance }} cannot decrypt {{ $value }} stored values.'
-            description: 'Its SECRETS_KEYS lacks a key or has a different value for it. Reads of configs with these secrets fail on this node.'
+            description: 'A key in SECRETS_KEYS is missing or wrong. Reads of configs that use the affected secrets fail on this node.'
             runbook_url: docs/runbook.md#configguardiancannotdecrypt
         - alert: ConfigGuardianKeyMismatch
           expr: config_guardian_encryption_key_mismatch{job="config-guardian"} == 1
@@ -467,8 +467,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: '{{ $labels.instance }} has other SECRETS_KEYS than another member.'
-            description: 'A key is missing or has a different value on some nodes, so it is not used for a rotation or a first secret.'
+            summary: 'SECRETS_KEYS differs between {{ $labels.instance }} and another node.'
+            description: 'A key is missing or wrong on some nodes, so it cannot be used for a rotation or for the first secret.'
             runbook_url: docs/runbook.md#configguardiankeymismatch
         - alert: ConfigGuardianDatabaseDown
           expr: |-
@@ -479,11 +479,12 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: '{{ $labels.instance }} has no connection to its PostgreSQL.'
-            description: 'Reads of current values go on, and so do writes until the memory for what PostgreSQL misses is full. Requests for history get 503.'
+            summary: '{{ $labels.instance }} cannot connect to its PostgreSQL.'
+            description: 'History requests fail with 503. Reads of current values continue, and so do writes until the in-memory queue is full.'
             runbook_url: docs/runbook.md#configguardiandatabasedown
         - alert: ConfigGuardianDatabaseConfirmsNothing
-          # Each replica asks several times a second. They know their leader and are connected all the same while a standby is missing.
+          # Each replica commits a read round several times a second. Leader and connection metrics stay healthy while
+          # commits wait for a standby, so they cannot detect this.
           expr: |-
             sum by (namespace, service) (increase(config_guardian_read_round_duration_seconds_count{job="config-guardian"}[2m])) == 0
               and on (namespace, service)
@@ -492,8 +493,8 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: 'The PostgreSQL that all of {{ $labels.namespace }}/{{ $labels.service }} share confirms nothing.'
-            description: 'Nothing can be changed, and only reads with consistency=local are answered. It is away, or its commits wait for a standby.'
+            summary: 'The shared PostgreSQL of {{ $labels.namespace }}/{{ $labels.service }} is not completing commits.'
+            description: 'Only reads with consistency=local work. PostgreSQL is down, or is waiting for a synchronous standby.'
             runbook_url: docs/runbook.md#configguardiandatabaseconfirmsnothing
         - alert: ConfigGuardianDatabaseLags
           expr: |-
@@ -503,8 +504,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: 'PostgreSQL of {{ $labels.instance }} misses changes that are two minutes old.'
-            description: 'It shows changes up to {{ $value }} only. History reads wait, and the memory that holds the rest grows.'
+            summary: 'The PostgreSQL of {{ $labels.instance }} is more than two minutes behind.'
+            description: 'It has flushed up to index {{ $value }}. History reads wait, and the in-memory queue is growing.'
             runbook_url: docs/runbook.md#configguardiandatabaselags
         - alert: ConfigGuardianSyncSlow
           expr: histogram_quantile(0.99, sum by (namespace, service, instance, le) (rate(config_guardian_log_sync_duration_seconds_bucket{job="config-guardian"}[5m]))) > 0.25
@@ -512,8 +513,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: 'The disk of {{ $labels.instance }} takes {{ $value | humanizeDuration }} for a sync.'
-            description: 'One sync of a hundred takes so long or longer. Every write waits for the disks of a majority; heartbeats wait too when it gets worse.'
+            summary: 'p99 fsync latency on {{ $labels.instance }} is {{ $value | humanizeDuration }}.'
+            description: 'Every write waits for fsync on a majority of nodes. If the latency rises further, heartbeats are delayed too.'
             runbook_url: docs/runbook.md#configguardiansyncslow
         - alert: ConfigGuardianDiskFills
           expr: config_guardian_data_directory_free_bytes{job="config-guardian"} / config_guardian_data_directory_size_bytes{job="config-guardian"} < 0.1
@@ -521,8 +522,8 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: '{{ $value | humanizePercentage }} of the disk of {{ $labels.instance }} is left.'
-            description: 'A node whose disk is full stops: it can acknowledge nothing that it cannot keep.'
+            summary: 'The data disk of {{ $labels.instance }} has only {{ $value | humanizePercentage }} free.'
+            description: 'The node exits when it can no longer write its log.'
             runbook_url: docs/runbook.md#configguardiandiskfills
         - alert: ConfigGuardianLeaderUnknown
           expr: config_guardian_raft_knows_leader{job="config-guardian"} == 0
@@ -530,18 +531,18 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: '{{ $labels.instance }} knows no leader.'
-            description: 'It refuses writes and linearizable reads. When it is alone with that, it is cut off from the majority.'
+            summary: '{{ $labels.instance }} has no leader.'
+            description: 'It rejects writes and linearizable reads. If no other node is affected, it is cut off from the quorum.'
             runbook_url: docs/runbook.md#configguardianleaderunknown
         - alert: ConfigGuardianPeerLags
-          # Voters alone: a learner that was scaled away lags for as long as it is away, and one that runs is told by MemberLags.
+          # Voters only: a scaled-down learner always lags, and MemberLags covers running learners.
           expr: config_guardian_raft_peer_lag_entries{job="config-guardian",role="voter"} > 10000
           for: 10m
           labels:
             severity: warning
           annotations:
-            summary: '{{ $labels.member }} misses {{ $value }} entries that {{ $labels.instance }}, which leads, has.'
-            description: 'It is down, cut off or too slow. If another member fails, it cannot take its place. Once the log has been trimmed, it needs a snapshot.'
+            summary: '{{ $labels.member }} is {{ $value }} entries behind the leader {{ $labels.instance }}.'
+            description: 'It is down, unreachable or too slow, and cannot stand in for a failed node. It will need a snapshot once the log is trimmed.'
             runbook_url: docs/runbook.md#configguardianpeerlags
         - alert: ConfigGuardianWritesStall
           expr: |-
@@ -552,17 +553,17 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: 'Writes wait on {{ $labels.instance }} and nothing is committed.'
-            description: '{{ $value }} proposals or more have waited for two minutes: a disk that does not sync, or peers that do not acknowledge.'
+            summary: 'Writes on {{ $labels.instance }} are not being committed.'
+            description: 'At least {{ $value }} proposals have been pending for two minutes. A disk is stalled, or peers are not acknowledging.'
             runbook_url: docs/runbook.md#configguardianwritesstall
         - alert: ConfigGuardianElectionsRepeat
-          # Not those that a leader asked for: each restart in order hands over.
+          # Leadership transfers are not counted, because every graceful restart causes one.
           expr: sum by (namespace, service) (increase(config_guardian_raft_takeovers_total{job="config-guardian"}[15m])) > 3
           labels:
             severity: warning
           annotations:
-            summary: '{{ $labels.namespace }}/{{ $labels.service }} has lost its leader {{ $value | humanize }} times within 15 minutes.'
-            description: 'Each election stops writes for a moment. Slow disks, a full processor and lossy networks are what causes them.'
+            summary: '{{ $labels.namespace }}/{{ $labels.service }} has lost its leader {{ $value | humanize }} times in 15 minutes.'
+            description: 'Each election briefly pauses writes. Common causes are slow disks, CPU saturation and packet loss.'
             runbook_url: docs/runbook.md#configguardianelectionsrepeat
         - alert: ConfigGuardianErrors
           expr: |-
@@ -572,8 +573,8 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: '{{ $value | humanizePercentage }} of the requests to {{ $labels.namespace }}/{{ $labels.service }} fail.'
-            description: 'Answers with a status of 500 and above, 503 among them, without those of the probes.'
+            summary: '{{ $value | humanizePercentage }} of requests to {{ $labels.namespace }}/{{ $labels.service }} are failing.'
+            description: 'This counts all 5xx responses, including 503, except for probes and streams.'
             runbook_url: docs/runbook.md#configguardianerrors
         - alert: ConfigGuardianReadLatencyBurnsFast
           expr: |-
@@ -588,8 +589,8 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: '{{ $value | humanizePercentage }} of the reads of {{ $labels.namespace }}/{{ $labels.service }} take longer than 100 ms.'
-            description: '99.9 % of a month are to be faster. At this rate, seen over 5m and 1h, the budget of a month is gone in two days.'
+            summary: '{{ $value | humanizePercentage }} of reads on {{ $labels.namespace }}/{{ $labels.service }} take longer than 100 ms.'
+            description: 'The SLO is 99.9%. At the burn rate over 5m and 1h, the monthly error budget lasts two days.'
             runbook_url: docs/runbook.md#configguardianreadlatencyburnsfast
         - alert: ConfigGuardianReadLatencyBurnsSlow
           expr: |-
@@ -604,8 +605,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: '{{ $value | humanizePercentage }} of the reads of {{ $labels.namespace }}/{{ $labels.service }} take longer than 100 ms.'
-            description: '99.9 % of a month are to be faster. At this rate, seen over 30m and 6h, the budget of a month is gone in five days.'
+            summary: '{{ $value | humanizePercentage }} of reads on {{ $labels.namespace }}/{{ $labels.service }} take longer than 100 ms.'
+            description: 'The SLO is 99.9%. At the burn rate over 30m and 6h, the monthly error budget lasts five days.'
             runbook_url: docs/runbook.md#configguardianreadlatencyburnsslow
         - alert: ConfigGuardianWriteLatencyBurnsFast
           expr: |-
@@ -618,8 +619,8 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: '{{ $value | humanizePercentage }} of the writes of {{ $labels.namespace }}/{{ $labels.service }} take longer than 500 ms.'
-            description: '99 % of a month are to be faster. At this rate, seen over 5m and 1h, the budget of a month is gone in two days.'
+            summary: '{{ $value | humanizePercentage }} of writes on {{ $labels.namespace }}/{{ $labels.service }} take longer than 500 ms.'
+            description: 'The SLO is 99%. At the burn rate over 5m and 1h, the monthly error budget lasts two days.'
             runbook_url: docs/runbook.md#configguardianwritelatencyburnsfast
         - alert: ConfigGuardianWriteLatencyBurnsSlow
           expr: |-
@@ -632,8 +633,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: '{{ $value | humanizePercentage }} of the writes of {{ $labels.namespace }}/{{ $labels.service }} take longer than 500 ms.'
-            description: '99 % of a month are to be faster. At this rate, seen over 30m and 6h, the budget of a month is gone in five days.'
+            summary: '{{ $value | humanizePercentage }} of writes on {{ $labels.namespace }}/{{ $labels.service }} take longer than 500 ms.'
+            description: 'The SLO is 99%. At the burn rate over 30m and 6h, the monthly error budget lasts five days.'
             runbook_url: docs/runbook.md#configguardianwritelatencyburnsslow
         - alert: ConfigGuardianEventLoopLags
           expr: nodejs_eventloop_lag_p99_seconds{job="config-guardian"} > 0.25
@@ -641,8 +642,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: 'The event loop of {{ $labels.instance }} is late by {{ $value | humanizeDuration }}.'
-            description: 'Everything on the node waits so long, heartbeats too: elections follow when it comes near to ELECTION_MS.'
+            summary: 'p99 event loop lag on {{ $labels.instance }} is {{ $value | humanizeDuration }}.'
+            description: 'Requests and heartbeats are delayed. A lag near ELECTION_MS triggers elections.'
             runbook_url: docs/runbook.md#configguardianeventlooplags
         - alert: ConfigGuardianFilesRunOut
           expr: process_open_fds{job="config-guardian"} / process_max_fds{job="config-guardian"} > 0.8
@@ -650,16 +651,16 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: '{{ $labels.instance }} has {{ $value | humanizePercentage }} of the files open that it may open.'
-            description: 'At the limit it takes no more connections, from clients and from peers.'
+            summary: '{{ $labels.instance }} is using {{ $value | humanizePercentage }} of its file descriptors.'
+            description: 'At the limit, it cannot accept connections from clients or peers.'
             runbook_url: docs/runbook.md#configguardianfilesrunout
         - alert: ConfigGuardianPeersRefused
           expr: sum by (namespace, service, instance, reason) (increase(config_guardian_peer_refused_connections_total{job="config-guardian"}[15m])) > 5
           labels:
             severity: warning
           annotations:
-            summary: '{{ $labels.instance }} keeps refusing peers: {{ $labels.reason }}.'
-            description: '{{ $value | humanize }} connections of peers were closed within 15 minutes. The cause is another secret, an expired certificate, a removed member, or a stranger.'
+            summary: '{{ $labels.instance }} keeps rejecting peer connections: {{ $labels.reason }}.'
+            description: '{{ $value | humanize }} connections were rejected in 15 minutes. Look for a wrong cluster secret, an expired certificate, a removed node or an unknown client.'
             runbook_url: docs/runbook.md#configguardianpeersrefused
         - alert: ConfigGuardianCertificateExpires
           expr: |-
@@ -669,8 +670,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: 'The certificate of {{ $labels.instance }} for {{ $labels.use }} expires in {{ $value | humanizeDuration }}.'
-            description: 'It is what the node shows now; a new one in the same files is taken without a restart.'
+            summary: 'The {{ $labels.use }} certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}.'
+            description: 'Replace the certificate files. The node reloads them without a restart.'
             runbook_url: docs/runbook.md#configguardiancertificateexpires
         - alert: ConfigGuardianCertificateExpiresSoon
           expr: config_guardian_certificate_expiry_seconds{job="config-guardian"} - time() < 3 * 86400
@@ -678,8 +679,8 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: 'The certificate of {{ $labels.instance }} for {{ $labels.use }} expires within three days.'
-            description: 'After that clients, or the other members, refuse each new connection to it.'
+            summary: 'The {{ $labels.use }} certificate of {{ $labels.instance }} expires within three days.'
+            description: 'Once it has expired, new connections from clients or peers fail.'
             runbook_url: docs/runbook.md#configguardiancertificateexpiressoon
         - alert: ConfigGuardianCertificateRefused
           expr: config_guardian_certificate_refused{job="config-guardian"} == 1
@@ -687,11 +688,11 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: '{{ $labels.instance }} refuses the new certificate for {{ $labels.use }}.'
-            description: 'It goes on with the one before until that expires. Its log says what is wrong with the files.'
+            summary: '{{ $labels.instance }} rejected its new {{ $labels.use }} certificate.'
+            description: 'It keeps using the old certificate until that expires. Its logs give the reason.'
             runbook_url: docs/runbook.md#configguardiancertificaterefused
         - alert: ConfigGuardianLogTimeAhead
-          # The log stays ahead for a while after the clock was corrected; then the clocks of the members agree.
+          # The log stays ahead for a while after a clock is corrected, so do not fire once the clocks agree.
           expr: |-
             config_guardian_log_time_ahead_seconds{job="config-guardian"} > 5
               unless on (namespace, service, instance)
@@ -700,8 +701,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: 'The log is {{ $value | humanizeDuration }} ahead of the clock of {{ $labels.instance }}.'
-            description: 'One of the clocks is wrong. Replaced API keys and sessions end too soon while that of a leader is ahead.'
+            summary: 'Log timestamps are {{ $value | humanizeDuration }} ahead of the clock on {{ $labels.instance }}.'
+            description: 'A node has the wrong time. Sessions and API key grace periods expire early while the leader has a fast clock.'
             runbook_url: docs/runbook.md#configguardianlogtimeahead
         - alert: ConfigGuardianMirrorLags
           expr: config_guardian_mirror_lag_seconds{job="config-guardian"} > 30
@@ -709,8 +710,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: 'Redis has not had every change for {{ $value | humanizeDuration }}.'
-            description: '{{ $labels.instance }} leads and cannot write the mirror. Who reads configs from Redis reads old ones; the API is not affected.'
+            summary: 'The Redis mirror is {{ $value | humanizeDuration }} behind.'
+            description: 'The leader {{ $labels.instance }} cannot update the mirror, so its readers get stale values. The API is not affected.'
             runbook_url: docs/runbook.md#configguardianmirrorlags
         - alert: ConfigGuardianWebhooksFail
           expr: config_guardian_webhooks_failing{job="config-guardian"} > 0
@@ -718,12 +719,12 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: 'Receivers of {{ $value }} webhooks have accepted nothing for an hour.'
-            description: '{{ $labels.instance }} leads and goes on trying. After five days of failure a webhook is disabled. Nothing else is affected.'
+            summary: '{{ $value }} webhooks have been failing for an hour.'
+            description: 'The leader {{ $labels.instance }} keeps retrying, and disables a webhook after five days of failures. Nothing else is affected.'
             runbook_url: docs/runbook.md#configguardianwebhooksfail
         - alert: ConfigGuardianOutsideAway
-          # Above 0, because a trial of what hangs lasts as long as the rest before it. A circuit closes with the next call that goes
-          # well: one that nobody has wanted to make for a while is no news.
+          # Include the half-open state, because a probe call that hangs lasts as long as the open state before it. A
+          # circuit closes only on a successful call, so ignore circuits without recent calls.
           expr: |-
             config_guardian_circuit_state{job="config-guardian"} > 0
               and on (namespace, service, instance, to, use)
@@ -732,8 +733,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: '{{ $labels.instance }} does without {{ $labels.to }} ({{ $labels.use }}).'
-            description: 'Calls to it failed, so it is only tried now and then. Without shared limits each node counts for itself.'
+            summary: '{{ $labels.to }} ({{ $labels.use }}) is unavailable to {{ $labels.instance }}.'
+            description: 'The circuit breaker is open, so the node retries only occasionally. If Redis is affected, rate limits apply per node.'
             runbook_url: docs/runbook.md#configguardianoutsideaway
 ---
 # templates/serviceaccount.yaml
@@ -763,7 +764,7 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: config-guardian-0.4.0
 spec:
-  # The rules ask for the job config-guardian.
+  # The rules expect the job name config-guardian.
   jobLabel: app.kubernetes.io/name
   selector:
     matchLabels:
@@ -775,7 +776,7 @@ spec:
       path: /metrics
       interval: 15s
       relabelings:
-        # Members count for the majority and replicas do not: the alerts tell them apart by this.
+        # The alerts use this label to tell voters from read replicas.
         - sourceLabels: [__meta_kubernetes_pod_label_app_kubernetes_io_component]
           targetLabel: component
 ---
@@ -818,7 +819,7 @@ metadata:
     app.kubernetes.io/component: peers
 spec:
   clusterIP: None
-  # Members find each other before any of them is ready, and Prometheus sees those that are not.
+  # Nodes must find each other before they are ready, and Prometheus must scrape unready nodes.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/name: config-guardian

@@ -68,7 +68,7 @@ spec:
       app.kubernetes.io/instance: config-guardian
   policyTypes: [Ingress]
   ingress:
-    # Members among each other.
+    # Peer traffic between nodes.
     - from:
         - podSelector:
             matchLabels:
@@ -96,7 +96,7 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: config-guardian-0.4.0
 spec:
-  # One at a time, whatever the size: the next may go when this one has caught up.
+  # Evict one pod at a time, regardless of the cluster size, so that each can catch up first.
   maxUnavailable: 1
   selector:
     matchLabels:
@@ -118,10 +118,10 @@ metadata:
     helm.sh/chart: config-guardian-0.4.0
     app.kubernetes.io/component: replica
 spec:
-  # How many is the business of the HorizontalPodAutoscaler.
+  # The HorizontalPodAutoscaler sets the replica count.
   serviceName: config-guardian-peers
   podManagementPolicy: Parallel
-  # A node id belongs to one disk for ever: a replica that was scaled away comes back on its own.
+  # A node ID is tied to its disk, so a scaled-down replica must keep its volumes.
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
     whenScaled: Retain
@@ -165,7 +165,7 @@ spec:
                     app.kubernetes.io/instance: config-guardian
                     app.kubernetes.io/component: replica
       initContainers:
-        # Restarts always: starts before the node, and ends after it.
+        # A native sidecar: starts before the node and stops after it.
         - name: postgres
           image: postgres:18-alpine
           restartPolicy: Always
@@ -286,7 +286,7 @@ spec:
             failureThreshold: 2
           lifecycle:
             preStop:
-              # Clients are sent elsewhere first; the SIGTERM that follows hands leadership over and ends within 10 s.
+              # Wait until traffic has drained. The node then gets SIGTERM, and shuts down within 10 s.
               exec:
                 command: [sleep, "5"]
           securityContext:
@@ -380,7 +380,7 @@ spec:
   minReplicas: 2
   maxReplicas: 6
   metrics:
-    # Of the node alone: its PostgreSQL is idle when it is read from.
+    # Measure only the node container, because reads do not use PostgreSQL.
     - type: ContainerResource
       containerResource:
         name: cpu
@@ -390,14 +390,14 @@ spec:
           averageUtilization: 70
   behavior:
     scaleUp:
-      # A new one copies the state first.
+      # Allow time for a new replica to copy the state.
       stabilizationWindowSeconds: 60
       policies:
         - type: Pods
           value: 2
           periodSeconds: 60
     scaleDown:
-      # Each that goes sends its watchers elsewhere.
+      # Scale down slowly, because each removal makes watchers reconnect.
       stabilizationWindowSeconds: 600
       policies:
         - type: Pods
@@ -475,7 +475,7 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: config-guardian-0.4.0
 spec:
-  # The rules ask for the job config-guardian.
+  # The rules expect the job name config-guardian.
   jobLabel: app.kubernetes.io/name
   selector:
     matchLabels:
@@ -494,7 +494,7 @@ spec:
             name: config-guardian-tls
             key: ca.crt
       relabelings:
-        # Members count for the majority and replicas do not: the alerts tell them apart by this.
+        # The alerts use this label to tell voters from read replicas.
         - sourceLabels: [__meta_kubernetes_pod_label_app_kubernetes_io_component]
           targetLabel: component
 ---
@@ -537,7 +537,7 @@ metadata:
     app.kubernetes.io/component: peers
 spec:
   clusterIP: None
-  # Members find each other before any of them is ready, and Prometheus sees those that are not.
+  # Nodes must find each other before they are ready, and Prometheus must scrape unready nodes.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/name: config-guardian
@@ -567,7 +567,7 @@ metadata:
 spec:
   replicas: 3
   serviceName: config-guardian-peers
-  # A cluster forms when all its first members are there.
+  # The cluster forms only once all initial nodes are running.
   podManagementPolicy: Parallel
   selector:
     matchLabels:
@@ -609,7 +609,7 @@ spec:
                     app.kubernetes.io/instance: config-guardian
                     app.kubernetes.io/component: member
       initContainers:
-        # Restarts always: starts before the node, and ends after it.
+        # A native sidecar: starts before the node and stops after it.
         - name: postgres
           image: postgres:18-alpine
           restartPolicy: Always
@@ -657,7 +657,7 @@ spec:
         - name: node
           image: config-guardian:0.4.0
           imagePullPolicy: IfNotPresent
-          # The first members form the cluster; those that are added later, or come back without their disk under a new name, join it.
+          # The initial nodes form the cluster. Added and renamed nodes join it.
           command: [sh, -c]
           args:
             - |
@@ -739,7 +739,7 @@ spec:
             failureThreshold: 2
           lifecycle:
             preStop:
-              # Clients are sent elsewhere first; the SIGTERM that follows hands leadership over and ends within 10 s.
+              # Wait until traffic has drained. The node then gets SIGTERM, and shuts down within 10 s.
               exec:
                 command: [sleep, "5"]
           securityContext:

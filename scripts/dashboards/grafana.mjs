@@ -1,7 +1,7 @@
 const datasource = { type: 'prometheus', uid: '${datasource}' };
 const columns = 24;
 
-/** Grafana's JSON of a dashboard: rows of panels, laid out from left to right in the order they are told. */
+/** Builds a dashboard's Grafana JSON. Each row's panels are laid out from left to right. */
 export function grafana({ uid, title, rows }) {
   const panels = [];
   let y = 0;

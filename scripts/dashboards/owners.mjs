@@ -4,26 +4,26 @@ const reads = 'method="GET",route=~"/v1/read[^?]*"';
 const changes = 'method=~"POST|PUT|PATCH|DELETE",route=~"/v1/.+",route!~"/v1/auth/.+"';
 const total = (name, more) => `sum(${rate(series(name, more))})`;
 
-// What the owner of a service that lives by its configs asks: do we get them, fast enough, are our changes taken, who is told.
+// The service owners' dashboard: SLOs, reads and writes.
 export const owners = {
   uid: 'config-guardian-owners',
-  title: 'Config Guardian: what services get',
+  title: 'Config Guardian: service owners',
   rows: [
     {
-      title: 'The promise',
+      title: 'Service levels',
       panels: [
         stat('Failed requests', errors, { unit: 'percentunit', worst: { from: 0.001 } }),
-        stat('Reads slower than 100 ms, 30 min', record('read_slow:ratio_rate30m'), {
+        stat('Reads over 100 ms (30 min)', record('read_slow:ratio_rate30m'), {
           unit: 'percentunit',
           worst: { from: 0.001 },
         }),
-        stat('Changes slower than 500 ms, 30 min', record('write_slow:ratio_rate30m'), {
+        stat('Changes over 500 ms (30 min)', record('write_slow:ratio_rate30m'), {
           unit: 'percentunit',
           worst: { from: 0.01 },
         }),
         stat('Reads', total(`${requests}_count`, reads), { unit: 'reqps' }),
         stat('Changes', total(`${requests}_count`, changes), { unit: 'reqps' }),
-        stat('Told of changes as they happen', `sum(${series('watchers', 'kind="stream"')})`),
+        stat('Open streams', `sum(${series('watchers', 'kind="stream"')})`),
       ],
     },
     {
@@ -34,11 +34,11 @@ export const owners = {
           legend: '{{status}}',
         }),
         graph(
-          'Reads take',
+          'Read latency',
           's',
           ...[0.5, 0.95, 0.999].map((q) => ({ expr: slowest(q, reads), legend: `${q * 100} %` })),
         ),
-        graph('Clients that are told of changes', 'short', {
+        graph('Watchers', 'short', {
           expr: `sum by (kind) (${series('watchers')})`,
           legend: '{{kind}}',
         }),
@@ -47,20 +47,20 @@ export const owners = {
     {
       title: 'Changes',
       panels: [
-        graph('Changes of configs by outcome', 'ops', {
+        graph('Config changes by outcome', 'ops', {
           expr: `max by (type, outcome) (${rate(series('commands_total', 'type=~"config.*"'))})`,
           legend: '{{type}} {{outcome}}',
         }),
-        graph('Somebody else was first', 'ops', {
+        graph('Version conflicts', 'ops', {
           expr: total('http_problems_total', 'code="version-conflict"'),
           legend: 'version-conflict',
         }),
-        graph('Refused by a schema', 'ops', {
+        graph('Validation errors', 'ops', {
           expr: total('http_problems_total', 'code="content-invalid"'),
           legend: 'content-invalid',
         }),
-        graph('Changes take', 's', ...[0.5, 0.95].map((q) => ({ expr: slowest(q, changes), legend: `${q * 100} %` }))),
-        graph('Refusals by reason', 'reqps', {
+        graph('Write latency', 's', ...[0.5, 0.95].map((q) => ({ expr: slowest(q, changes), legend: `${q * 100} %` }))),
+        graph('Errors by code', 'reqps', {
           expr: `sum by (code) (${rate(series('http_problems_total'))})`,
           legend: '{{code}}',
         }),

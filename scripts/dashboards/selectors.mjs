@@ -1,4 +1,4 @@
-// What the panels of all dashboards ask for: series of the cluster that was chosen.
+// Label matchers for the cluster that is selected in the dashboard.
 export const ofTheCluster = 'job="config-guardian",namespace="$namespace",service="$service"';
 export const series = (name, more = '') => `config_guardian_${name}{${ofTheCluster}${more && `,${more}`}}`;
 export const node = (name) => `${name}{${ofTheCluster}}`;
@@ -7,7 +7,7 @@ export const asked = 'route!~"/health|/ready|/metrics|/v1/watch.*"';
 export const rate = (selector) => `rate(${selector}[$__rate_interval])`;
 export const slowest = (q, more) =>
   `histogram_quantile(${q}, sum by (le) (${rate(series(`${requests}_bucket`, more))}))`;
-/** On each node, for whatever takes its time there. */
+/** The p99 of a histogram, per node. */
 export const slowestOnEach = (name) =>
   `histogram_quantile(0.99, sum by (instance, le) (${rate(series(`${name}_bucket`))}))`;
 
@@ -22,7 +22,7 @@ export const stat = (title, expr, more = {}) => ({
 export const graph = (title, unit, ...queries) => ({ title, type: 'timeseries', unit, width: 8, height: 8, queries });
 
 const ofTheService = '{namespace="$namespace",service="$service"}';
-/** What a recording rule keeps of the cluster. */
+/** Selects a recording rule's series for the cluster. */
 export const record = (name) => `service:config_guardian_${name}${ofTheService}`;
-/** Of the requests of clients that were answered, the share that failed at our end. */
+/** The fraction of client requests that failed with a 5xx. */
 export const errors = `${record('http_errors:rate5m')} / (${record('http_requests:rate5m')} > 0)`;

@@ -19,7 +19,7 @@ async function timed<T>(what: string, work: () => Promise<T>): Promise<T> {
   return result;
 }
 
-/** Checks mode and owner of all files of the service and of root with `stat`. */
+/** Checks the mode and owner of the server's secret files and directories. */
 async function expectClosed({ files, account, processId }: Server): Promise<void> {
   const etc = `${files}/etc/config-guardian`;
   const shared = ['cluster-secret', 'admin-password', 'jwt-secrets', 'password-peppers', 'secrets-keys'];
@@ -35,12 +35,12 @@ async function expectClosed({ files, account, processId }: Server): Promise<void
   const paths = wanted.map((line) => line.split(' ')[2]).join(' ');
   expect((await root(`stat -c '%a %U %n' ${paths}`)).trim().split('\n')).toEqual(wanted);
   expect(await root(`find ${files}/var/lib/config-guardian -type f -perm /0077`)).toBe('');
-  // These are the node and its PostgreSQL.
+  // The node and its PostgreSQL both run as the service account.
   expect(await root(`ps -o uid= -p ${processId} | tr -d ' '`)).toBe(await root(`id -u ${account}`));
   expect(await root(`ps -o comm= -u ${account}`)).toMatch(/postgres/);
 }
 
-describeUnless(withoutAccounts(), 'a newcomer with the documents alone', () => {
+describeUnless(withoutAccounts(), 'an operator who follows the manual', () => {
   let cluster: NewcomerCluster;
   let session: Session;
 
@@ -51,7 +51,7 @@ describeUnless(withoutAccounts(), 'a newcomer with the documents alone', () => {
   });
   afterAll(() => cluster.close());
 
-  /** Checks that other users cannot see any secret. */
+  /** Checks that no secret is visible to other users. */
   async function expectNothingShown(): Promise<void> {
     for (const server of cluster.nodes) await expectClosed(server);
     const folders = [...cluster.nodes.map(({ files }) => files), cluster.machine.home];
@@ -64,13 +64,13 @@ describeUnless(withoutAccounts(), 'a newcomer with the documents alone', () => {
     await second!.lose();
     cluster.nodes = cluster.nodes.filter((node) => node !== second);
     await session.port(1, 9002);
-    await eventually('the others say that node-2 is silent', async () => {
+    await eventually('the other nodes report node-2 as unreachable', async () => {
       const member = await session.member(1, 'node-2');
       return Number(member?.['lastContactMs'] ?? 0) > 2_000;
     });
     expect(await session.metric(2, 'config_guardian')).toEqual([]);
     const lag = /^config_guardian_raft_peer_lag_entries\{.*member="node-2".*\} [1-9]/;
-    await eventually('the leader counts what node-2 lacks', async () => {
+    await eventually('the leader reports the lag of node-2', async () => {
       const lines = [...(await session.metric(1, lagName)), ...(await session.metric(3, lagName))];
       return lines.some((line) => lag.test(line));
     });
@@ -78,7 +78,7 @@ describeUnless(withoutAccounts(), 'a newcomer with the documents alone', () => {
   }
 
   async function untilVoter(n: number, id: string): Promise<void> {
-    await eventually(`${id} has a vote`, async () => (await session.member(n, id))?.['role'] === 'voter');
+    await eventually(`${id} is a voter`, async () => (await session.member(n, id))?.['role'] === 'voter');
   }
 
   async function replaceIt(): Promise<void> {
@@ -127,14 +127,14 @@ describeUnless(withoutAccounts(), 'a newcomer with the documents alone', () => {
     session.knowToken();
   }
 
-  /** Restores the backup to two servers, while the old cluster continues. */
+  /** Restores the backup to two new servers while the old cluster keeps running. */
   async function restoreBeside(hash: string): Promise<readonly [Server, Server]> {
     const history = await session.history(1);
     expect(await session.port(1, 9003)).toBe(9003);
     await session.type('issue 5; issue 6');
     const fifth = await cluster.server(5, 'MEMBERS=\n');
     expect(await session.restore(fifth)).toBe(hash);
-    // The token of the old cluster is valid here for its quarter of an hour.
+    // The old cluster's access token stays valid here until it expires.
     expect(await session.history(5)).toEqual(history);
     expect(await session.type('URL=https://10.0.0.5:8443 api /v1/audit/verify | json valid')).toBe('true\n');
     expect(await session.port(5)).toBe(9002);
@@ -156,7 +156,7 @@ describeUnless(withoutAccounts(), 'a newcomer with the documents alone', () => {
     expect(await session.port(left.number, 9004)).toBe(9004);
   }
 
-  it('would be told of a secret in a command line, in an environment and in a file that others may read', async () => {
+  it('detects a secret in a command line, an environment and a world-readable file', async () => {
     const folder = join(cluster.machine.directory, 'shown');
     const looking = new ShownSecrets(cluster.machine.directory);
     const secret = aSecret();
@@ -176,7 +176,7 @@ describeUnless(withoutAccounts(), 'a newcomer with the documents alone', () => {
     ]);
   });
 
-  it('brings three nodes up, loses one, replaces it, rotates every secret, restores a backup and recovers from a lost quorum', async () => {
+  it('installs three nodes, replaces one, rotates every secret, restores a backup and recovers a lost quorum', async () => {
     const began = performance.now();
     await timed('secrets and certificates', async () => {
       await session.makeSecrets();
@@ -185,7 +185,7 @@ describeUnless(withoutAccounts(), 'a newcomer with the documents alone', () => {
     await timed('three servers installed', async () => {
       cluster.nodes = [await cluster.server(1), await cluster.server(2), await cluster.server(3)];
     });
-    await timed('started, until the cluster serves', async () => {
+    await timed('cluster started', async () => {
       await Promise.all(cluster.nodes.map((server) => server.start()));
       await session.logIn();
       await cluster.admin.logIn();
@@ -196,13 +196,11 @@ describeUnless(withoutAccounts(), 'a newcomer with the documents alone', () => {
       expect(await session.members(2)).toMatch(/^node-2 sees: .*LEADER/);
     });
     await expectNothingShown();
-    await timed('node-2 lost with its disk, and noticed', loseTheSecond);
-    await timed('node-4 in its place', replaceIt);
+    await timed('node-2 lost with its disk', loseTheSecond);
+    await timed('node-2 replaced by node-4', replaceIt);
     const rotation = new Rotation(cluster, cluster, []);
-    await timed('certificates renewed, both authorities changed', () => rotateCertificates(rotation));
-    await timed('secrets of cluster, tokens and passwords, and the password of the administrator', () =>
-      rotateShared(rotation),
-    );
+    await timed('certificates renewed, both CAs changed', () => rotateCertificates(rotation));
+    await timed('shared secrets and admin password rotated', () => rotateShared(rotation));
     await timed('API key', async () => {
       const old = await session.type('cat api-key');
       await session.changeApiKey();
@@ -211,12 +209,12 @@ describeUnless(withoutAccounts(), 'a newcomer with the documents alone', () => {
     });
     await expectNothingShown();
     const hash = await timed('backup', () => session.backUp());
-    const [fifth, sixth] = await timed('restored into a new cluster of two', () => restoreBeside(hash));
-    await timed('its majority lost for good, and done without', () => recoverWithout(sixth, fifth));
+    const [fifth, sixth] = await timed('backup restored into a new two-node cluster', () => restoreBeside(hash));
+    await timed('lost quorum recovered', () => recoverWithout(sixth, fifth));
     await expectNothingShown();
     expect(cluster.shown.looks).toBeGreaterThan(50);
     const whole = ((performance.now() - began) / 1000).toFixed(1);
-    console.log(`A newcomer's run on six servers:\n${parts.join('\n')}\n${whole.padStart(6)} s  the whole`);
+    console.log(`Timings on six servers:\n${parts.join('\n')}\n${whole.padStart(6)} s  total`);
   });
 });
 

@@ -20,7 +20,7 @@ const tokens = [`a:${aSecret()}`, `b:${aSecret()}`] as const;
 const peppers = [`a:${aSecret()}`, `b:${aSecret()}`] as const;
 const clusterSecrets = [aSecret(), aSecret()] as const;
 
-/** Creates the files of one node, and returns the variables that name them. */
+/** Writes a node's secret files, and returns the variables that point to them. */
 function given(files: SecretFiles, id: string, databaseUrl: string): Readonly<Record<string, string>> {
   const [api, peer] = [oldApi.issue(host), oldPeers.issue(host)];
   const put = (name: string, text: string): string => files.put(id, name, text);
@@ -34,11 +34,11 @@ function given(files: SecretFiles, id: string, databaseUrl: string): Readonly<Re
   };
 }
 
-/** Connections with peers that were closed because of a secret or a certificate. A stopped peer does not count. */
+/** Log lines about peer connections that were rejected for a bad secret or certificate. */
 const refusals = ({ log }: ClusterNode): readonly string[] =>
   log.match(/Closed a connection with .*(?:\(secret|certificate).*/g) ?? [];
 
-describe('every secret of three nodes with HTTPS, mutual TLS and a PostgreSQL each', () => {
+describe('three nodes with HTTPS, mutual TLS and one PostgreSQL each', () => {
   const directory = temporaryDirectory();
   const databases = new Map<string, PasswordPostgres>();
   const password = aSecret();
@@ -54,7 +54,7 @@ describe('every secret of three nodes with HTTPS, mutual TLS and a PostgreSQL ea
     directory.remove();
   });
 
-  it('is changed as docs/security/rotation.md says, and no operation of clients that retry fails', () => {
+  it('rotate every secret as in docs/security/rotation.md without failing any retrying client', () => {
     const files = new SecretFiles(join(directory.path, 'secrets'));
     const variablesOf = (id: string): Readonly<Record<string, string>> =>
       given(files, id, databases.get(id)!.url('cg_a', password));
@@ -80,8 +80,8 @@ describe('every secret of three nodes with HTTPS, mutual TLS and a PostgreSQL ea
         await rotation.renewPeerCertificates(oldPeers);
         await rotation.changePeerAuthority(oldPeers, newPeers);
       });
-      // The restarts are those that the guide requires after new certificates for peers.
-      await timed('secrets of access tokens, of the cluster and of passwords', () =>
+      // These restarts also serve as the rolling restart after the peer CA change.
+      await timed('JWT secrets, cluster secret and peppers', () =>
         rotation.sharedSecrets({ tokens, cluster: clusterSecrets, peppers }),
       );
       const [first, second] = cluster.nodes;

@@ -26,7 +26,7 @@ export interface Compose {
 
 export const fileOf = (path: string): unknown => parse(readFileSync(join(root, path), 'utf8'), { merge: true });
 
-/** As Compose fills in ${NAME}, ${NAME:-default} and ${NAME:?message}. */
+/** Expands ${NAME}, ${NAME:-default} and ${NAME:?message} as Compose does. */
 export function interpolated(text: string, variables: Readonly<Record<string, string>>): string {
   return text.replaceAll(/\$\{(\w+)(?::-([^}]*)|:\?[^}]*)?\}/g, (_, name: string, otherwise?: string) => {
     const value = variables[name] ?? otherwise;

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { root } from './compose';
 import { dashboards, dashboardsDirectory } from './dashboards';
 
-it('are what the code draws (npm run dashboards renews them)', () => {
+it('the dashboards are up to date (regenerate with npm run dashboards)', () => {
   const folder = mkdtempSync(join(tmpdir(), 'config-guardian-dashboards-'));
   try {
     execFileSync(process.execPath, [join(root, 'scripts', 'write-dashboards.mjs'), folder]);
@@ -17,7 +17,7 @@ it('are what the code draws (npm run dashboards renews them)', () => {
   }
 });
 
-it.each(dashboards)('$file has panels that have an id each and cover no other', ({ dashboard: { panels } }) => {
+it.each(dashboards)('$file has unique panel IDs and no overlapping panels', ({ dashboard: { panels } }) => {
   expect(new Set(panels.map(({ id }) => id)).size).toBe(panels.length);
   const cells = panels.flatMap(({ gridPos: { x, y, w, h } }) =>
     Array.from({ length: w * h }, (_, n) => `${x + (n % w)},${y + Math.floor(n / w)}`),

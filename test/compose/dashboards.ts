@@ -22,7 +22,7 @@ export const dashboards = readdirSync(dashboardsDirectory).map((file) => ({
   dashboard: JSON.parse(readFileSync(join(dashboardsDirectory, file), 'utf8')) as Dashboard,
 }));
 
-/** What its panels ask, with Grafana's variables filled in as Grafana fills them in. */
+/** The dashboard's queries, with Grafana's variables expanded. */
 export const queriesOf = ({ panels }: Dashboard) =>
   panels.flatMap(({ title, targets = [] }) =>
     targets.map(({ expr }) => ({

@@ -9,14 +9,14 @@ const run = (program: string, ...args: readonly string[]): string =>
 const withoutAmtool = installedByGate(withoutTools('amtool'));
 const withoutPromtool = installedByGate(withoutTools('promtool'));
 
-itUnless(withoutPromtool, 'promtool takes the configuration of Prometheus', () => {
+itUnless(withoutPromtool, 'promtool accepts the Prometheus configuration', () => {
   expect(run('promtool', 'check', 'config', 'deploy/prometheus.yml')).toContain('SUCCESS');
 });
 
 describeUnless(withoutAmtool, 'amtool', () => {
   const file = join('deploy', 'alertmanager.yml');
 
-  it('takes the configuration of Alertmanager', () => {
+  it('accepts the Alertmanager configuration', () => {
     expect(run('amtool', 'check-config', file)).toContain('SUCCESS');
   });
 
@@ -35,7 +35,7 @@ describeUnless(withoutAmtool, 'amtool', () => {
   });
 });
 
-it('silences only alerts that exist, and never the one that silences', () => {
+it('inhibition rules match existing alerts, and no alert inhibits itself', () => {
   const names = alerts.map(({ alert }) => alert ?? '');
   interface Inhibition {
     readonly source_matchers: readonly string[];

@@ -17,20 +17,20 @@ const sources = ['prometheus', 'traces-and-logs'].flatMap(
 );
 const source = (uid: string): DataSource => {
   const found = sources.find((each) => each.uid === uid);
-  if (!found) throw new Error(`there is no data source ${uid}`);
+  if (!found) throw new Error(`Data source ${uid} not found`);
   return found;
 };
 const alloy = readFileSync(join(root, 'deploy', 'config.alloy'), 'utf8');
 const secret = 's'.repeat(48);
 const secrets = { CLUSTER_SECRET: secret, ADMIN_PASSWORD: secret, POSTGRES_PASSWORD: secret, REDIS_PASSWORD: secret };
 
-it.each(sources)('Grafana reaches $uid, which is a service of the same network', ({ url }) => {
+it.each(sources)('Grafana shares a network with the data source $uid', ({ url }) => {
   const service = compose.services[new URL(url).hostname];
   const { networks } = compose.services['grafana']!;
   expect(service?.networks?.some((network) => networks?.includes(network))).toBe(true);
 });
 
-it.each(nodes)('%s sends its traces to Jaeger, and no more of them than asked', (_, service) => {
+it.each(nodes)('%s sends sampled traces to Jaeger', (_, service) => {
   const given = Object.entries(service.environment ?? {}).map(([key, value]) => [key, interpolated(value, secrets)]);
   const environment = parseEnvironment(Object.fromEntries(given) as Record<string, string>);
   expect(environment).toMatchObject({ tracesSampler: 'parentbased_traceidratio', tracesSamplerArg: 0.1 });
@@ -39,7 +39,7 @@ it.each(nodes)('%s sends its traces to Jaeger, and no more of them than asked', 
   expect(compose.services['jaeger']?.networks?.some((network) => service.networks?.includes(network))).toBe(true);
 });
 
-it('a line of a node leads to its trace, and a trace to its lines', () => {
+it('log lines link to their trace, and traces to their log lines', () => {
   const ids: TraceIds = { trace_id: '4bf92f3577b34da6a3ce929d0e0e4736', span_id: '00f067aa0ba902b7' };
   const line = JSON.stringify({ level: 30, time: 1, pid: 1, hostname: 'node-1', ...ids, msg: 'request' });
   const { derivedFields: [field] = [] } = source('loki').jsonData;
@@ -49,13 +49,13 @@ it('a line of a node leads to its trace, and a trace to its lines', () => {
   expect(source(back!.datasourceUid).uid).toBe('loki');
   const [, label = '', pattern = '', metadata = ''] = /^\{(\w+)=~"([^"]+)"\} \| (\w+) = /.exec(back!.query) ?? [];
   for (const [name] of nodes) expect(name).toMatch(new RegExp(`^(?:${pattern})$`));
-  // What the query asks for is what the collector sets.
+  // The query must use the label and metadata that Alloy sets.
   expect(alloy).toMatch(new RegExp(`stage\\.labels \\{\\s+values = \\{"${label}" = `));
   expect(alloy).toMatch(new RegExp(`stage\\.structured_metadata \\{\\s+values = \\{"${metadata}" = `));
   expect(ids).toHaveProperty(metadata);
 });
 
-it('the collector reads what Docker writes of the nodes, pushes to Loki, and refers to nothing that is not there', () => {
+it("Alloy reads the nodes' Docker logs, pushes to Loki, and refers only to defined components", () => {
   for (const [, service] of nodes)
     expect(service.logging).toMatchObject({ driver: 'json-file', options: { labels: 'com.docker.compose.service' } });
   expect(alloy).toContain('"service" = "\\"com.docker.compose.service\\""');
@@ -71,10 +71,10 @@ it('the collector reads what Docker writes of the nodes, pushes to Loki, and ref
   expect(alloy.match(/\{/g)?.length).toBe(alloy.match(/\}/g)?.length);
 });
 
-describe('the profile dev', () => {
+describe('the dev profile', () => {
   const { dev } = compose.services as { readonly dev: (typeof compose.services)[string] };
 
-  it('is one node with a database of its own, which nobody starts who does not ask for it', () => {
+  it('starts one node with its own database, only on request', () => {
     const profiled = Object.entries(compose.services).filter(([, { profiles = [] }]) => profiles.includes('dev'));
     expect(profiled.map(([name]) => name)).toEqual(['dev', 'postgres-dev']);
     const given = Object.entries(dev.environment ?? {}).map(([key, value]) => [key, interpolated(value, secrets)]);
@@ -83,7 +83,7 @@ describe('the profile dev', () => {
     expect(JSON.stringify(databaseUrl)).toContain('postgres-dev');
   });
 
-  it('watches the sources that the build compiles, in the stage of the Dockerfile that has the compiler', () => {
+  it('mounts the source folders, and uses the Dockerfile stage that has the compiler', () => {
     const { scripts } = fileOf('package.json') as { scripts: Record<string, string> };
     expect(dev.command?.slice(0, 2)).toEqual(['npm', 'run']);
     expect(scripts[dev.command![2]!]).toBe('node scripts/dev.mjs');

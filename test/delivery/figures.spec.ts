@@ -3,18 +3,20 @@ import { readFileSync } from 'node:fs';
 const performance = readFileSync('docs/reference/performance.md', 'utf8');
 const readme = readFileSync('README.md', 'utf8');
 
-/** The rate of a row, rounded down to two digits. */
+/** A table row's rate, rounded down to two significant digits. */
 function rateOf(load: string): string {
   const [, rate = ''] = new RegExp(`^\\| ${load} +\\| +([\\d,]+) `, 'm').exec(performance) ?? [];
   return rate.replace(/(?<=\d,?\d.*)\d/g, '0');
 }
 
-it('the README has the figures that were measured', () => {
+it("the README's figures match the performance page", () => {
   const [read, update] = [rateOf('read, linearizable'), rateOf('config update')];
-  expect(readme).toContain(`${read} reads or accept ${update} changes a second`);
-  const [, worst = ''] = /the leader is lost +\| [\d.]+ s, at worst ([\d.]+) s/.exec(performance) ?? [];
-  expect(readme).toContain(`writes go on within ${Number(worst)} s`);
-  const [, empty = ''] = /An empty node takes (\d+) MB/.exec(performance) ?? [];
-  const [, full = ''] = /and (\d+) MB after their import/.exec(performance) ?? [];
-  expect(readme).toContain(`a node takes ${empty} MB, and with 100,000 configs of 400 bytes ${full} MB`);
+  expect(readme).toContain(`${read} reads`);
+  expect(readme).toMatch(new RegExp(`${update} (changes|writes)`));
+  const [, worst = ''] = /Leader lost +\| [\d.]+ s, at worst ([\d.]+) s/.exec(performance) ?? [];
+  expect(readme).toContain(`within ${Number(worst)} s`);
+  const [, empty = ''] = /\| empty +\| +(\d+) MB/.exec(performance) ?? [];
+  const [, full = ''] = /after the import +\| +(\d+) MB/.exec(performance) ?? [];
+  expect(readme).toMatch(new RegExp(`\\b${empty} MB[^]{0,80}\\b${full} MB`));
+  expect([read, update, worst, empty, full]).not.toContain('');
 });

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 
 const documents = ['threat-model', 'cryptography', 'asvs'].map((name) => `docs/security/${name}.md`);
 
-/** Paths in code spans; a directory ends with a slash. */
+/** Extracts the repository paths from a document's code spans. */
 const named = (text: string): readonly string[] =>
   [...text.matchAll(/`((?:apps|libs|test|docs|helm|openapi)\/[^`\s]+)`/g)].map(([, path = '']) => path);
 
@@ -21,7 +21,7 @@ it('docs/security/cryptography.md names every source file that uses cryptography
   );
   const using = sources.filter((path) => {
     const text = readFileSync(path, 'utf8');
-    // An id is no secret.
+    // randomUUID alone does not count, because IDs are not secret.
     const [, imported = ''] = /^import \{ (.*) \} from 'node:crypto';$/m.exec(text) ?? [];
     return imported.replace('randomUUID', '') !== '' || /\bciphers\b|from '@node-rs\/bcrypt'/.test(text);
   });
@@ -30,7 +30,10 @@ it('docs/security/cryptography.md names every source file that uses cryptography
   expect(using.filter((path) => !inventory.includes(path))).toEqual([]);
 });
 
-/** The requirements of levels 1 and 2 in OWASP ASVS 5.0.0, 253 of them: how many a section has. Those of level 3 stand behind them, or in sections of their own. */
+/**
+ * The number of level 1 and 2 requirements in each section of OWASP ASVS 5.0.0, 253 in total. Level 3 requirements come
+ * last in a section, or have their own sections.
+ */
 const level2: Readonly<Record<string, number>> = {
   ...{ '1.1': 2, '1.2': 9, '1.3': 11, '1.4': 3, '1.5': 2, '2.1': 3, '2.2': 3, '2.3': 4, '2.4': 1, '3.2': 2, '3.3': 4 },
   ...{ '3.4': 6, '3.5': 5, '3.7': 2, '4.1': 3, '4.2': 1, '4.3': 2, '4.4': 4, '5.1': 1, '5.2': 3, '5.3': 2, '5.4': 3 },
@@ -54,7 +57,7 @@ const level2: Readonly<Record<string, number>> = {
   ...{ '17.3': 2 },
 };
 
-it('docs/security/asvs.md leaves no requirement out, and names none twice', () => {
+it('docs/security/asvs.md covers every requirement exactly once', () => {
   const asked = Object.entries(level2).flatMap(([section, count]) =>
     Array.from({ length: count }, (_, n) => `${section}.${n + 1}`),
   );
@@ -66,7 +69,7 @@ it('docs/security/asvs.md leaves no requirement out, and names none twice', () =
   expect(answered.sort()).toEqual(asked.sort());
 });
 
-/** `1.2.3`, all of `1.2`, or `1.2.3 to 1.2.5`. */
+/** Expands `1.2.3`, `1.2` (the whole section) or `1.2.3 to 1.2.5` into requirement numbers. */
 function numbersOf(name: string, asked: readonly string[]): readonly string[] {
   const [first = '', last = first] = name.split(' to ');
   if (first.split('.').length === 2) return asked.filter((number) => number.startsWith(`${first}.`));

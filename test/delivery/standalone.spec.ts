@@ -14,9 +14,9 @@ const archive = 'cg-linux-x64.tar.gz';
 const isBuiltHere = process.platform === 'linux' && process.arch === 'x64';
 const lacking = isBuiltHere
   ? withoutTools('npm', 'sha256sum', 'tar', 'x86_64-linux-gnu-strip')
-  : 'it is built on Linux, x64';
+  : 'it needs Linux on x64';
 
-describeUnless(lacking, 'cg as one file, where there is no Node', () => {
+describeUnless(lacking, 'the standalone cg binary, without Node installed', () => {
   let world: World;
   let project: TestProject;
   let shell: CommandLine;
@@ -29,7 +29,7 @@ describeUnless(lacking, 'cg as one file, where there is no Node', () => {
     shell = new CommandLine({ CG_URL: world.url, CG_TOKEN: world.admin.accessToken, CG_PROJECT: project.name });
     execFileSync('tar', ['-xzf', join(made, archive), '-C', shell.folder]);
     process.env['TEST_CG'] = join(shell.folder, 'cg');
-    // Nothing else can be found.
+    // The PATH contains only sh.
     mkdirSync(join(shell.folder, 'bin'));
     symlinkSync('/bin/sh', join(shell.folder, 'bin', 'sh'));
   }, 600_000);
@@ -40,14 +40,14 @@ describeUnless(lacking, 'cg as one file, where there is no Node', () => {
     await world?.close();
   });
   const cg = (...given: readonly string[]) =>
-    // What a service says to its own Node is not meant for cg.
+    // cg must ignore NODE_OPTIONS, which is meant for the service.
     shell.with(
       { PATH: join(shell.folder, 'bin'), NODE_OPTIONS: '--require ./tracing-of-the-service.js' },
       '',
       ...given,
     );
 
-  it('is what its checksum says, and comes with all licences', () => {
+  it('matches its checksum, and includes all licenses', () => {
     expect(execFileSync('sha256sum', ['--check', `${archive}.sha256`], { cwd: made, encoding: 'utf8' })).toBe(
       `${archive}: OK\n`,
     );
@@ -55,14 +55,14 @@ describeUnless(lacking, 'cg as one file, where there is no Node', () => {
     for (const name of [/^cg$/m, /^commander \d/m, /^Node$/m, /^- V8,/m]) expect(licences).toMatch(name);
   });
 
-  it('has the version of the release, reads, and says nothing of Node', async () => {
+  it('reports the release version, and reads configs without printing Node warnings', async () => {
     const { version } = JSON.parse(readFileSync('package.json', 'utf8')) as { version: string };
     expect(await cg('--version')).toEqual({ code: 0, out: `${version}\n`, err: '' });
     expect(await cg('get', 'app#/port')).toEqual({ code: 0, out: '8443\n', err: '' });
     expect(await cg('get', 'nothing')).toMatchObject({ code: 2, err: like(/nothing/) });
   });
 
-  it('is the agent of a service', async () => {
+  it('runs as an agent for a service', async () => {
     shell.write('key', project.apiKey);
     const given = ['--api-key-file', 'key', '--app', 'shop', '--listen', '127.0.0.1:0', '--write', 'app=app.yaml'];
     const service = 'read -r line < app.yaml; echo "$line"; exit 3';
@@ -92,7 +92,7 @@ describeUnless(lacking, 'cg as one file, where there is no Node', () => {
     expect(agent.err).not.toContain('warning');
   });
 
-  it('runs programs, and completes in a shell', async () => {
+  it('runs programs, and provides shell completion', async () => {
     const script = 'command -v node; echo "$port"; exit 3';
     expect(await cg('run', 'app', '--', 'sh', '-c', script)).toEqual({ code: 3, out: '8443\n', err: '' });
     expect((await cg('completion', 'bash')).out).toMatch(/\bcg complete -- /);

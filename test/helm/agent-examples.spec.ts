@@ -23,7 +23,7 @@ interface Container {
   readonly volumeMounts: readonly { readonly name: string; readonly mountPath: string }[];
 }
 
-/** The one pod in an object, wherever its kind has it. */
+/** Finds the pod spec in an object of any kind. */
 function podIn(value: unknown): Pod | undefined {
   if (typeof value !== 'object' || value === null) return undefined;
   if ('containers' in value) return value as Pod;
@@ -38,18 +38,18 @@ describe.each(agentExamples.map((object) => [object.kind, object] as const))('th
   const [agent] = pod.initContainers as readonly [Container];
   const given = [...(agent.command ?? []), ...(agent.args ?? [])];
 
-  it('is an object that Kubernetes takes', () => {
+  it('is a valid Kubernetes object', () => {
     expect(() => validated(object)).not.toThrow();
   });
 
-  it('is given options that it has', () => {
+  it('uses only existing options', () => {
     expect(given.slice(0, 2)).toEqual(['cg', 'agent']);
     expect(given).toContain('--safe-env');
     const asked = given.slice(2).map((word) => word.replace(/=.*/s, ''));
     expect(asked.filter((word) => !flags.includes(word))).toEqual([]);
   });
 
-  it('writes where the service reads, and is the only one with the API key', () => {
+  it('shares the config volume with the service, but not the API key', () => {
     const [service] = pod.containers as readonly [Container];
     const names = pod.volumes.map(({ name }) => name);
     const mounts = ({ volumeMounts }: Container) => volumeMounts.map(({ name }) => name).sort();
@@ -58,13 +58,13 @@ describe.each(agentExamples.map((object) => [object.kind, object] as const))('th
     expect(given.some((word) => word.includes(`=${written?.mountPath}`))).toBe(true);
   });
 
-  it('runs on as a sidecar, or ends before the service starts', () => {
+  it('is either a sidecar with a startup probe, or an init container with --once', () => {
     const isSidecar = agent.restartPolicy === 'Always';
     expect(given.includes('--once')).toBe(!isSidecar);
     expect(agent.startupProbe !== undefined).toBe(isSidecar);
   });
 
-  it('may signal the service, if it is to', () => {
+  it('shares the process namespace and user if it sends signals', () => {
     if (!given.some((word) => word.startsWith('--signal'))) return;
     expect(pod.shareProcessNamespace).toBe(true);
     const own = [...pod.initContainers, ...pod.containers].map(({ securityContext }) => securityContext.runAsUser);
@@ -81,7 +81,7 @@ describe('a config as a Secret', () => {
   }
   const { webhook } = (store?.spec as { provider: { webhook: Webhook } }).provider;
 
-  it('has a store that the operator knows, as far as v1beta1 does', () => {
+  it('has a SecretStore that is valid under the v1beta1 schema', () => {
     type Given = ConstructorParameters<typeof SecretStore>[0];
     const older = (spec: unknown) =>
       new SecretStore({ ...store, apiVersion: 'external-secrets.io/v1beta1', spec } as unknown as Given);
@@ -89,7 +89,7 @@ describe('a config as a Secret', () => {
     expect(() => older({ provider: { webhook: { ...webhook, url: 1 } } }).validate()).toThrow();
   });
 
-  it('is read by a route of the nodes, with the API key of the project', () => {
+  it("reads an existing route with the project's API key", () => {
     const { paths } = parse(readFileSync(join(root, 'openapi', 'openapi.yaml'), 'utf8')) as { paths: object };
     const { pathname, search } = new URL(webhook.url.replace('{{ .remoteRef.key }}', 'KEY'));
     expect(paths).toHaveProperty([pathname.replace('KEY', '{apiKeyOrKey}'), 'get']);

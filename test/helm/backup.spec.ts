@@ -11,19 +11,19 @@ describe('the nightly backup', () => {
   const folder = mkdtempSync(join(tmpdir(), 'nightly-backup-'));
   afterAll(() => rmSync(folder, { recursive: true }));
 
-  it('is made of valid objects', () => {
+  it('consists of valid objects', () => {
     expect(unknownFields(objects)).toEqual([]);
     for (const object of objects) expect(() => validated(object)).not.toThrow();
   });
 
-  it('keeps the newest fourteen, and takes none away for one that failed', () => {
+  it('keeps the latest 14 backups, and deletes none after a failure', () => {
     const { spec } = the(objects, 'CronJob') as unknown as { readonly spec: CronJobSpec };
     const { command, args } = spec.jobTemplate.spec.template.spec.containers[0]!;
     const [shell = '', ...options] = [...command, ...args];
     const backups = mkdtempSync(join(folder, 'backups-'));
     const old = Array.from({ length: 20 }, (_, n) => `2026-01-${String(n + 1).padStart(2, '0')}T031500.gz`);
     for (const name of old) writeFileSync(join(backups, name), '');
-    /** In the place of the command: it writes the file that comes after --out, or fails. */
+    /** Runs the job with a stub for `node`, which either writes the --out file or fails. */
     const run = (node: string) => {
       writeFileSync(join(folder, 'node'), `#!/bin/sh\n${node}\n`, { mode: 0o755 });
       const env = { PATH: `${folder}:${process.env['PATH']}`, BACKUPS: backups, URL: 'http://node' };

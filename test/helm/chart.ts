@@ -29,9 +29,9 @@ export interface Container {
   readonly volumeMounts: readonly { readonly name: string }[];
   readonly securityContext: object;
 }
-/** Of a StatefulSet, or of a Deployment, whose pods have no disks and no names. */
+/** The spec of a StatefulSet or a Deployment. A Deployment has no service name or volume claims. */
 export interface PodSetSpec {
-  /** Not told where an autoscaler tells it. */
+  /** Unset if an autoscaler manages it. */
   readonly replicas?: number;
   readonly serviceName?: string;
   readonly selector: { readonly matchLabels: Readonly<Record<string, string>> };
@@ -54,7 +54,7 @@ export const objectsIn = (file: string): readonly KubernetesObject[] =>
     return document.toJS() as KubernetesObject;
   });
 
-/** The agent beside a service, and before it. */
+/** The sidecar and init container examples. */
 export const agentExamples = ['agent-sidecar', 'agent-init'].flatMap((name) =>
   objectsIn(join(root, 'helm', 'examples', `${name}.yaml`)),
 );
@@ -64,7 +64,7 @@ export const objectsOf = (set: string): readonly KubernetesObject[] =>
 
 export function the(objects: readonly KubernetesObject[], kind: string): KubernetesObject {
   const [object, ...others] = objects.filter((each) => each.kind === kind);
-  if (!object || others.length > 0) throw new Error(`there is not one ${kind}`);
+  if (!object || others.length > 0) throw new Error(`Expected exactly one ${kind}`);
   return object;
 }
 
@@ -73,10 +73,10 @@ const podSets: readonly string[] = ['StatefulSet', 'Deployment'];
 export const podSetsOf = (objects: readonly KubernetesObject[]) =>
   objects.filter(({ kind }) => podSets.includes(kind)) as readonly (KubernetesObject & { readonly spec: PodSetSpec })[];
 
-/** Whether the members of these values share a database, which has their log too. */
+/** Whether this value set uses a shared database. */
 export const isShared = (set: string): boolean =>
   (valuesOf(set) as { database?: { mode?: string } }).database?.mode === 'shared';
 
-/** The set of the pods of one kind; there may be no replicas. */
+/** The StatefulSet or Deployment of a component, or undefined if it is not deployed. */
 export const podsOf = (objects: readonly KubernetesObject[], component: 'member' | 'replica') =>
   podSetsOf(objects).find(({ metadata }) => metadata.labels['app.kubernetes.io/component'] === component);

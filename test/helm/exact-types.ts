@@ -9,18 +9,18 @@ const packageOf = ({ apiVersion }: Pick<KubernetesObject, 'apiVersion'>): string
 
 type Model = new (object: unknown) => { validate(): void };
 
-/** The model of a kind, which knows the OpenAPI schema of Kubernetes or of the Prometheus operator. */
+/** The model class for an object's kind, which carries its OpenAPI schema. */
 function modelOf(object: KubernetesObject): Model {
   const Kind = (createRequire(__filename)(packageOf(object)) as Record<string, Model>)[object.kind];
-  if (!Kind) throw new Error(`there is no ${object.kind} in ${object.apiVersion}`);
+  if (!Kind) throw new Error(`Unknown kind ${object.kind} in ${object.apiVersion}`);
   return Kind;
 }
-/** Throws when a field of the object has a value that its kind does not take. */
+/** Throws if a field has an invalid value. */
 export const validated = (object: KubernetesObject) => new (modelOf(object))(object).validate();
 
 /**
- * Fields that Kubernetes does not know. Its validators let them pass; TypeScript does not where a literal is given
- * a type, so the objects are written as literals and compiled.
+ * Finds fields that Kubernetes does not define. The model validators ignore them, so compile the objects as typed
+ * literals and let TypeScript's excess property check report them.
  */
 export function unknownFields(objects: readonly KubernetesObject[]): readonly string[] {
   const file = join(root, 'test', 'helm', 'rendered-objects.ts');

@@ -6,7 +6,7 @@ import { objectsOf, podsOf, root, valuesOf } from './chart';
 
 const example = (name: string): unknown => parse(readFileSync(join(root, 'helm', 'examples', `${name}.yaml`), 'utf8'));
 
-/** The Secret and its keys that the pods of these values ask for, from volumes and from the environment. */
+/** The Secret and keys that this value set's pods use, through volumes or environment variables. */
 function askedFor(set: string): { readonly names: readonly string[]; readonly keys: readonly string[] } {
   const text = JSON.stringify(podsOf(objectsOf(set), 'member')!.spec);
   const { secret } = valuesOf(set) as { secret: { existingSecret: string } };
@@ -19,7 +19,7 @@ function askedFor(set: string): { readonly names: readonly string[]; readonly ke
 
 const wanted = askedFor('production');
 
-it('are looked for in every place that the chart takes a key from', () => {
+it('the production values use the expected Secret keys', () => {
   const others = ['admin-password', 'cluster-secret', 'jwt-secrets', 'password-peppers', 'postgres-password'];
   expect(wanted.keys).toEqual([...others, 'secrets-keys']);
 });
@@ -34,7 +34,7 @@ describe('the ExternalSecret', () => {
   }
   const external = example('external-secrets') as Wanted;
 
-  it('is valid, as far as v1beta1 knows it', () => {
+  it('is valid under the v1beta1 schema', () => {
     expect(external.apiVersion).toBe('external-secrets.io/v1');
     type Given = ConstructorParameters<typeof ExternalSecret>[0];
     const older = (spec: object) =>
@@ -43,7 +43,7 @@ describe('the ExternalSecret', () => {
     expect(() => older({ ...external.spec, data: [{ secretKey: 1 }] }).validate()).toThrow();
   });
 
-  it('makes the Secret that the chart asks for, with each of its keys', () => {
+  it('creates the Secret that the chart needs, with all its keys', () => {
     const { target, data } = external.spec;
     expect(wanted.names).toEqual([target.name]);
     expect(data.map(({ secretKey }) => secretKey).sort()).toEqual(wanted.keys);
@@ -60,7 +60,7 @@ describe('the SecretProviderClass', () => {
     };
   };
 
-  it('makes the Secret that the chart asks for, with each of its keys, of what it fetches', () => {
+  it('creates the Secret that the chart needs from the objects that it fetches', () => {
     const [{ secretName, data }] = spec.secretObjects as [(typeof spec.secretObjects)[number]];
     expect(wanted.names).toEqual([secretName]);
     expect(data.map(({ key }) => key).sort()).toEqual(wanted.keys);
@@ -70,7 +70,7 @@ describe('the SecretProviderClass', () => {
     expect(data.map(({ objectName }) => objectName)).toEqual(fetched);
   });
 
-  it('is mounted by each container of a node whose values name it, and by no other', () => {
+  it('is mounted only if the values name it', () => {
     for (const set of ['secrets-store', 'production']) {
       const pod = podsOf(objectsOf(set), 'member')!.spec.template.spec;
       const isAsked = set === 'secrets-store';

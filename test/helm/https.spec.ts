@@ -5,18 +5,18 @@ import { configOf, givenTo, podIp } from './settings';
 
 const isHttps = (set: string) => Boolean((valuesOf(set) as { tls?: { existingSecret?: string } }).tls?.existingSecret);
 
-it('is spoken in one set of values at least', () => {
+it('at least one value set enables HTTPS', () => {
   expect(sets.filter(isHttps)).toContain('tls');
 });
 
-describe.each(sets)('the API of the values %s', (set) => {
+describe.each(sets)('the API with the %s values', (set) => {
   const objects = objectsOf(set);
   const scheme = isHttps(set) ? 'https' : 'http';
   const containers = (['member', 'replica'] as const).flatMap(
     (component) => podsOf(objects, component)?.spec.template.spec.containers ?? [],
   );
 
-  it(`speaks ${scheme}, and says so to peers, probes and services`, () => {
+  it(`uses ${scheme} for its advertised address, probes and services`, () => {
     for (const container of containers) {
       const { tlsCert, apiAdvertise } = parseEnvironment({
         ...givenTo(container, 'config-guardian-0'),
@@ -35,7 +35,7 @@ describe.each(sets)('the API of the values %s', (set) => {
     expect(http.map(({ appProtocol }) => appProtocol)).toEqual(services.map(() => scheme));
   });
 
-  it('is scraped as it speaks', () => {
+  it('is scraped with the same scheme', () => {
     const monitors = objects.filter(({ kind }) => kind === 'ServiceMonitor');
     for (const { spec } of monitors)
       expect(spec).toMatchObject({
@@ -54,7 +54,7 @@ describe.each(sets)('the API of the values %s', (set) => {
   });
 });
 
-it('believes the Ingress and refuses what clients asked it over plain HTTP, with and without HTTPS behind it', () => {
+it('trusts the Ingress and requires HTTPS, with or without TLS in the node', () => {
   for (const set of ['production', 'tls']) {
     const objects = objectsOf(set);
     const [container] = podsOf(objects, 'member')!.spec.template.spec.containers;
@@ -68,14 +68,14 @@ it('believes the Ingress and refuses what clients asked it over plain HTTP, with
   }
 });
 
-it('has an Ingress for the API alone in production, and for neither metrics nor the documentation', () => {
+it('exposes only the API through the production Ingress', () => {
   const { rules } = the(objectsOf('production'), 'Ingress').spec as {
     rules: readonly { http: { paths: readonly { path: string }[] } }[];
   };
   expect(rules.flatMap(({ http }) => http.paths.map(({ path }) => path))).toEqual(['/v1', '/problems']);
 });
 
-it('has no Ingress lead clients on to HTTPS that sent their credentials without it', () => {
+it("disables the Ingress's HTTPS redirect in production", () => {
   const { metadata } = the(objectsOf('production'), 'Ingress');
   expect(metadata).toHaveProperty('annotations', { 'nginx.ingress.kubernetes.io/ssl-redirect': 'false' });
 });

@@ -13,19 +13,19 @@ const takesValues = new Ajv({ strict: true, allowUnionTypes: true }).compile(
   JSON.parse(readFileSync(join(chart, 'values.schema.json'), 'utf8')) as object,
 );
 
-describe.each(sets)('the values %s', (set) => {
+describe.each(sets)('the %s values', (set) => {
   const objects = objectsOf(set);
   const { spec } = podsOf(objects, 'member')!;
   const [container] = spec.template.spec.containers;
   const specs = podSetsOf(objects).map((each) => each.spec);
 
-  it('keep to values.schema.json', () => {
+  it('match values.schema.json', () => {
     takesValues(valuesOf(set));
     expect(takesValues.errors ?? []).toEqual([]);
   });
 
   it.each(objects.map((object) => [`${object.kind} ${object.metadata.name}`, object] as const))(
-    'give a valid %s',
+    'render a valid %s',
     (_, object) => {
       expect(() => validated(object)).not.toThrow();
     },
@@ -36,12 +36,12 @@ describe.each(sets)('the values %s', (set) => {
       expect(template.spec.containers[0]?.env.map(({ name }) => name)).toContain('SECRETS_KEYS_FILE');
   });
 
-  it('give no two objects of one kind and name', () => {
+  it('render no two objects with the same kind and name', () => {
     const names = objects.map(({ kind, metadata }) => `${kind} ${metadata.name}`);
     expect(new Set(names).size).toBe(names.length);
   });
 
-  it.each(specs)('give containers that mount only what there is, are not root and write to volumes alone', (each) => {
+  it.each(specs)('render non-root containers with read-only file systems and existing volumes', (each) => {
     const pod = each.template.spec;
     const volumes = [
       ...pod.volumes.map(({ name }) => name),
@@ -58,7 +58,7 @@ describe.each(sets)('the values %s', (set) => {
     expect(pod).toMatchObject({ securityContext: { runAsNonRoot: true, runAsUser: 1000 } });
   });
 
-  it('give services that select pods, and the one that names them all', () => {
+  it('render services that select pods, and one headless service for all pods', () => {
     const services = objects.filter(({ kind }) => kind === 'Service') as (KubernetesObject & {
       spec: { selector: Record<string, string>; clusterIP?: string };
     })[];
@@ -72,7 +72,7 @@ describe.each(sets)('the values %s', (set) => {
     expect(services.map(selected).every((count) => count > 0)).toBe(true);
   });
 
-  it('give sets and budgets that select their own pods and no others', () => {
+  it('render workloads and disruption budgets that select only their own pods', () => {
     const own = (component: string) => ({
       'app.kubernetes.io/name': 'config-guardian',
       'app.kubernetes.io/instance': 'config-guardian',
@@ -93,9 +93,9 @@ describe.each(sets)('the values %s', (set) => {
     expect(budgeted).toEqual(enabled ? components : []);
   });
 
-  // Those that share a database have a suite of their own.
+  // Shared-database value sets have their own suite.
   if (isShared(set)) return;
-  it('start each member with settings that a node takes: the first form the cluster, the others join it', () => {
+  it('give each node valid settings: the initial nodes form the cluster, and the others join it', () => {
     const { members: { initial = 3, renamed = {} } = {} } = valuesOf(set) as {
       members?: { initial?: number; renamed?: Readonly<Record<string, string>> };
     };
@@ -124,11 +124,11 @@ describe.each(sets)('the values %s', (set) => {
   });
 });
 
-it('gives no object a field that its kind does not have', () => {
+it('renders no unknown fields', () => {
   expect(unknownFields([...sets.flatMap(objectsOf), ...agentExamples])).toEqual([]);
 });
 
-it('tells a misspelt field and a wrong value, so that a valid object means something', () => {
+it('detects a misspelled field and an invalid value', () => {
   const set = the(objectsOf('production'), 'StatefulSet');
   const misspelt = { ...set, spec: { ...(set.spec as object), replica: 3 } };
   expect(unknownFields([misspelt]).join()).toMatch(/'"replica"' does not exist/);
@@ -149,17 +149,17 @@ it.each([
   { secret: { databaseUrl: 'mysql://db/config' } },
   { replicas: 3 },
   { secret: { clusterSecret: 'short' } },
-])('refuses the values %j', (values) => {
+])('rejects the values %j', (values) => {
   expect(takesValues(values)).toBe(false);
 });
 
-it('takes its own defaults, and has no default secret', () => {
+it('has valid defaults, with no default secrets', () => {
   const defaults = parse(readFileSync(join(chart, 'values.yaml'), 'utf8')) as { secret: Record<string, string> };
   expect(takesValues(defaults)).toBe(true);
   expect(new Set(Object.values(defaults.secret))).toEqual(new Set(['']));
 });
 
-it('ships the rules and the dashboard as they are tested', () => {
+it('ships the tested rules and dashboard unchanged', () => {
   const objects = objectsOf('staging');
   for (const name of ['records', 'alerts']) {
     const rule = objects.find(({ kind, metadata }) => kind === 'PrometheusRule' && metadata.name.endsWith(name));

@@ -9,7 +9,7 @@ import { objectsIn, podsOf, renderedDirectory, root, sets, valuesOf } from './ch
 import { configOf, givenTo } from './settings';
 
 const sprig = join(process.env['GOPATH'] ?? '/usr/share/gocode', 'src', 'github.com', 'Masterminds', 'sprig');
-const lacking = withoutTools('go') ?? (existsSync(sprig) ? undefined : 'there is no sprig for Go on this machine');
+const lacking = withoutTools('go') ?? (existsSync(sprig) ? undefined : 'the Go package sprig is not installed');
 
 describeUnless(
   installedByGate(
@@ -24,12 +24,12 @@ describeUnless(
     });
     afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-    it.each(sets)('renders %s as it is in helm/rendered (npm run helm:render renews it)', (set) => {
+    it.each(sets)('renders %s as committed in helm/rendered (regenerate with npm run helm:render)', (set) => {
       const text = (from: string) => readFileSync(join(from, `${set}.yaml`), 'utf8');
       expect(text(renderedDirectory)).toBe(text(folder));
     });
 
-    /** The chart with these values over those of development. */
+    /** Renders the chart with these overrides on top of the development values. */
     function render(values: object): { readonly objects: readonly KubernetesObject[]; readonly refused: string } {
       const [from, into] = ['from', 'into'].map((name) => mkdtempSync(join(folder, name))) as [string, string];
       writeFileSync(join(from, 'values.yaml'), JSON.stringify({ ...(valuesOf('development') as object), ...values }));
@@ -43,34 +43,37 @@ describeUnless(
     const shared = { database: { mode: 'shared' }, secret: { existingSecret: 'x' } };
     it.each([
       [
-        'terminationGracePeriodSeconds: got 15; it takes drainSeconds (10)',
+        'terminationGracePeriodSeconds is 15, but must be at least drainSeconds (10)',
         { terminationGracePeriodSeconds: 15, drainSeconds: 10 },
       ],
-      ['redis.mirror: needs redis.existingSecret', { redis: { mirror: true } }],
-      ['replicas.min: got 9; it takes at most replicas.max (2)', { replicas: { enabled: true, min: 9, max: 2 } }],
-      ['replicas.enabled: there are none with database.mode shared', { ...shared, replicas: { enabled: true } }],
-      ['members.renamed: members have no volume', { ...shared, members: { renamed: { 'config-guardian-1': 'b' } } }],
+      ['redis.mirror requires redis.existingSecret', { redis: { mirror: true } }],
+      ['replicas.min is 9, but must not exceed replicas.max (2)', { replicas: { enabled: true, min: 9, max: 2 } }],
+      ['replicas.enabled cannot be used with database.mode shared', { ...shared, replicas: { enabled: true } }],
       [
-        'raftTls.existingSecret: members have no connections with each other',
+        'members.renamed cannot be used with database.mode shared',
+        { ...shared, members: { renamed: { 'config-guardian-1': 'b' } } },
+      ],
+      [
+        'raftTls.existingSecret cannot be used with database.mode shared',
         { ...shared, raftTls: { existingSecret: 'x' } },
       ],
-      ['secret.databaseUrl or secret.existingSecret is needed', { database: { mode: 'shared' } }],
+      ['secret.databaseUrl or secret.existingSecret is required', { database: { mode: 'shared' } }],
       [
-        'members.renamed: got guardian-1; it takes names of pods, such as config-guardian-1',
+        'members.renamed has the key guardian-1, but keys must be pod names such as config-guardian-1',
         { members: { count: 1, initial: 1, renamed: { 'guardian-1': 'b' } } },
       ],
-    ])('refuses what does not go together: %s', (message, values) => {
+    ])('rejects conflicting values: %s', (message, values) => {
       expect(render(values).refused).toContain(message);
     });
 
-    it('leaves the disks of all to the operator in maintenance: nothing runs that holds them, or that is probed', () => {
+    it('starts no nodes and has no probes in maintenance mode', () => {
       const { objects } = render({ maintenance: true, replicas: { enabled: true } });
       for (const component of ['member', 'replica'] as const) {
         const [container, ...others] = podsOf(objects, component)!.spec.template.spec.containers;
         expect(others).toEqual([]);
         expect(Object.keys(container!).filter((name) => name.endsWith('Probe'))).toEqual([]);
         expect(container!.args!.join()).not.toContain('main.js');
-        // What restore and recover are told when they are typed there.
+        // restore and recover inherit this environment.
         const given = { ...configOf(objects), ...givenTo(container!, 'config-guardian-0') };
         expect(parseEnvironment(given).nodeId).toBe('config-guardian-0');
       }

@@ -4,19 +4,19 @@ import { clusterDomain, configOf, givenTo } from './settings';
 
 const withReplicas = sets.filter((set) => podsOf(objectsOf(set), 'replica'));
 
-it('stand in more than one set of values, and only where they are asked for', () => {
+it('read replicas are rendered only if enabled, and several value sets enable them', () => {
   const asked = sets.filter((set) => (valuesOf(set) as { replicas?: { enabled?: boolean } }).replicas?.enabled);
   expect(withReplicas).toEqual(asked);
   expect(asked.length).toBeGreaterThan(1);
 });
 
-describe.each(withReplicas)('the read replicas of the values %s', (set) => {
+describe.each(withReplicas)('the read replicas with the %s values', (set) => {
   const objects = objectsOf(set);
   const members = podsOf(objects, 'member')!;
   const replicas = podsOf(objects, 'replica')!;
   const [member, replica] = [members, replicas].map(({ spec }) => spec.template.spec.containers[0]!);
 
-  it('are started with settings that a node takes: each joins as a learner, under a name that no member has', () => {
+  it('join as learners with valid settings and their own node IDs', () => {
     for (const nodeId of ['config-guardian-replica-0', 'config-guardian-replica-11']) {
       const given = givenTo(replica!, nodeId);
       const { clusterRole, clusterJoin, clusterPeers, raftAdvertise } = parseEnvironment({
@@ -30,11 +30,11 @@ describe.each(withReplicas)('the read replicas of the values %s', (set) => {
       });
       expect(clusterJoin?.split(',')).toEqual([0, 1, 2].map((n) => `config-guardian-${n}.${clusterDomain}:7400`));
     }
-    // The image starts the node by itself: there is nothing to tell apart.
+    // All replicas start the same way, so the image's default command is enough.
     expect(replica).not.toHaveProperty('command');
   });
 
-  it('are as many as the autoscaler says, which measures the CPU of the node', () => {
+  it("are autoscaled by the node container's CPU", () => {
     expect(replicas.spec.replicas).toBeUndefined();
     const { spec } = the(objects, 'HorizontalPodAutoscaler') as unknown as {
       spec: {
@@ -52,18 +52,18 @@ describe.each(withReplicas)('the read replicas of the values %s', (set) => {
     expect(spec.maxReplicas).toBeGreaterThanOrEqual(spec.minReplicas);
     const [{ containerResource: measured }] = spec.metrics as [(typeof spec.metrics)[number]];
     expect(measured).toMatchObject({ container: replica!.name, name: 'cpu' });
-    // A share of what is requested: without a request there is nothing to measure against.
+    // The target is a percentage of the CPU request, so a request must be set.
     expect(replica!.resources.requests?.['cpu']).toBeDefined();
   });
 
-  it('keep their disks when they are scaled away, because a node id belongs to one disk', () => {
+  it('keep their volumes when scaled down', () => {
     expect(replicas.spec).toMatchObject({
       persistentVolumeClaimRetentionPolicy: { whenScaled: 'Retain', whenDeleted: 'Retain' },
     });
     expect(replicas.spec.volumeClaimTemplates).toEqual(members.spec.volumeClaimTemplates);
   });
 
-  it('are as members are, but for what they are told of the cluster', () => {
+  it('have the same pod spec as voters, except for their cluster settings', () => {
     const shape = (spec: typeof members.spec) => {
       const {
         containers,
@@ -83,7 +83,7 @@ describe.each(withReplicas)('the read replicas of the values %s', (set) => {
     expect(member!.env.map(({ name }) => name)).not.toContain('CLUSTER_ROLE');
   });
 
-  it('are scraped with a label that keeps them out of the counts of members', () => {
+  it('are scraped with a label that distinguishes them from voters', () => {
     const { spec } = the(objects, 'ServiceMonitor') as unknown as {
       spec: { endpoints: readonly { relabelings: readonly object[] }[] };
     };

@@ -2,7 +2,7 @@ import { anAuthority } from '../../libs/raft-node/test/a-certificate';
 import type { Container, KubernetesObject } from './chart';
 import { the } from './chart';
 
-/** What Kubernetes would give a pod, and the operator a Secret. */
+/** Stand-ins for values that come from Kubernetes or from a Secret. */
 export const podIp = '10.1.2.3';
 const url = 'postgres://config:password@db.internal/config';
 const jwtSecrets = '2026:a secret of more than thirty-two characters';
@@ -17,7 +17,7 @@ export const configOf = (objects: readonly KubernetesObject[]) =>
     'ConfigMap',
   ).data;
 
-/** What a pod of that name is told in its environment, with what lies in Secrets made up. */
+/** The environment of the pod with this name, with made-up values for Secrets. */
 export function givenTo({ env }: Container, nodeId: string): Readonly<Record<string, string>> {
   const isGiven = (name: string) => env.some((variable) => variable.name === name);
   const told = env.flatMap(({ name, value }) =>

@@ -5,16 +5,16 @@ import { configOf, givenTo } from './settings';
 
 const shared = sets.filter(isShared);
 
-it('is what one set of values has at least', () => {
+it('at least one value set uses a shared database', () => {
   expect(shared).toContain('shared-database');
 });
 
-describe.each(shared)('members that share a database (%s)', (set) => {
+describe.each(shared)('nodes that share a database (%s)', (set) => {
   const objects = objectsOf(set);
   const { kind, spec } = podsOf(objects, 'member')!;
   const [container, ...others] = spec.template.spec.containers;
 
-  it('are a Deployment of pods without disks, and without anybody beside them', () => {
+  it('run as a Deployment without volume claims or sidecars', () => {
     expect(podSetsOf(objects)).toHaveLength(1);
     expect(kind).toBe('Deployment');
     expect(JSON.stringify(objects)).not.toContain('PersistentVolumeClaim');
@@ -22,7 +22,7 @@ describe.each(shared)('members that share a database (%s)', (set) => {
     expect([...others, ...(spec.template.spec.initContainers ?? [])]).toEqual([]);
   });
 
-  it('are started with settings that a node takes, and name no peers', () => {
+  it('have valid settings and no peers', () => {
     const environment = parseEnvironment({
       ...configOf(objects),
       ...givenTo(container!, 'config-guardian-7d9f-x2x4q'),
@@ -31,22 +31,22 @@ describe.each(shared)('members that share a database (%s)', (set) => {
       ...{ consensus: 'database', nodeId: 'config-guardian-7d9f-x2x4q', clusterPeers: null, clusterJoin: null },
       clusterSecrets: null,
     });
-    // The image starts the node by itself.
+    // They use the image's default command.
     expect(container).not.toHaveProperty('command');
   });
 
-  it('listen on the port of the API alone', () => {
+  it('expose only the API port', () => {
     const ports = (JSON.stringify(objects).match(/"port":"?\w+/g) ?? []).filter((port) => port.includes('raft'));
     expect([ports, JSON.stringify(objects).includes('7400')]).toEqual([[], false]);
   });
 
-  it('can be replaced on as many machines as there are of them', () => {
+  it('can be updated without a spare machine under hard anti-affinity', () => {
     const { antiAffinity = 'soft' } = valuesOf(set) as { antiAffinity?: string };
     const { strategy } = spec as unknown as { strategy: { rollingUpdate: { maxUnavailable: number } } };
     expect(strategy.rollingUpdate.maxUnavailable).toBe(antiAffinity === 'hard' ? 1 : 0);
   });
 
-  it('have a service for clients and one that Prometheus finds all by', () => {
+  it('have one service for clients and one for Prometheus discovery', () => {
     const services = objects.filter((each: KubernetesObject) => each.kind === 'Service');
     expect(services.map(({ metadata }) => metadata.labels['app.kubernetes.io/component']).sort()).toEqual([
       'clients',

@@ -5,7 +5,7 @@ import { context, ignored } from './context';
 import type { Stage, Step } from './dockerfile';
 import { root } from './dockerfile';
 
-/** What changes no file. */
+/** Instructions that change no files. */
 const told: ReadonlySet<string> = new Set([
   'ARG',
   'CMD',
@@ -18,22 +18,22 @@ const told: ReadonlySet<string> = new Set([
   'VOLUME',
 ]);
 
-/** Performs the steps of each stage in a folder of its own, which stands for the root of its file system. */
+/** Runs each stage's steps in a directory that stands in for its root file system. */
 export class ImageBuild {
   readonly commands: string[] = [];
   readonly #contextFolder: string;
 
-  /** Stages whose tools are missing here can be left out, with what is copied from them. */
+  /** `skippedStages` skips stages whose tools are missing here, along with any copies from them. */
   constructor(
     private readonly folder: string,
-    private readonly leftOut: readonly string[] = [],
+    private readonly skippedStages: readonly string[] = [],
   ) {
     this.#contextFolder = join(folder, 'context');
     for (const path of context()) {
       mkdirSync(dirname(join(this.#contextFolder, path)), { recursive: true });
       if (existsSync(join(root, path))) cpSync(join(root, path), join(this.#contextFolder, path));
     }
-    if (ignored[0] !== '*') throw new Error('.dockerignore is to begin with nothing and name what is sent');
+    if (ignored[0] !== '*') throw new Error('.dockerignore must be an allowlist that starts with *');
   }
 
   rootOf(stage: string): string {
@@ -41,7 +41,7 @@ export class ImageBuild {
   }
 
   perform(stage: Stage): void {
-    if (this.leftOut.includes(stage.name)) return;
+    if (this.skippedStages.includes(stage.name)) return;
     mkdirSync(this.rootOf(stage.name), { recursive: true });
     let workdir = '/';
     for (const step of stage.steps) {
@@ -50,12 +50,12 @@ export class ImageBuild {
         mkdirSync(this.rootOf(stage.name) + workdir, { recursive: true });
       } else if (step.keyword === 'COPY') this.#copy(stage, step, workdir);
       else if (step.keyword === 'RUN') this.#run(stage, step, workdir);
-      else if (!told.has(step.keyword)) throw new Error(`the test does not know how to perform ${step.keyword}`);
+      else if (!told.has(step.keyword)) throw new Error(`Unsupported Dockerfile instruction ${step.keyword}`);
     }
   }
 
   #copy(stage: Stage, { words, flags }: Step, workdir: string): void {
-    if (this.leftOut.includes(flags['from'] ?? '')) return;
+    if (this.skippedStages.includes(flags['from'] ?? '')) return;
     const from = flags['from'] === undefined ? this.#contextFolder : this.rootOf(flags['from']);
     const target = words.at(-1) ?? '';
     const to = this.rootOf(stage.name) + (target.startsWith('/') ? target : join('/', workdir, target));
@@ -76,7 +76,10 @@ export class ImageBuild {
     });
   }
 
-  /** Absolute paths of the image lie below its folder; who is not root can give nothing to another user. */
+  /**
+   * Moves the image's absolute paths into the stage's directory. Uses the current user unless we are root and can
+   * chown.
+   */
   #here(stage: Stage, text: string): string {
     const placed = text.replaceAll(/(?<=^|[\s=])\/(?=app\b|data\b|opt\b)/g, `${this.rootOf(stage.name)}/`);
     const own = [process.getuid?.() ?? 0, process.getgid?.() ?? 0];

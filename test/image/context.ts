@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from './dockerfile';
 
-/** A pattern of .dockerignore also covers what lies below what it names. */
+/** Compiles a .dockerignore pattern, which also matches everything below a matching directory. */
 function pattern(text: string): RegExp {
   const source = text
     .replaceAll(/[.+^${}()|[\]]/g, '\\$&')
@@ -13,7 +13,7 @@ function pattern(text: string): RegExp {
   return new RegExp(`^${source}(/.*)?$`);
 }
 
-/** The last line that matches decides, as Docker has it. */
+/** As in Docker, the last matching line wins. */
 export function isSent(path: string, lines: readonly string[]): boolean {
   let sent = true;
   for (const line of lines) if (pattern(line.replace(/^!/, '')).test(path)) sent = line.startsWith('!');
@@ -25,7 +25,7 @@ export const ignored: readonly string[] = readFileSync(join(root, '.dockerignore
   .map((line) => line.trim())
   .filter((line) => line !== '' && !line.startsWith('#'));
 
-/** What `docker build .` sends: of the files of the checkout those that .dockerignore lets through. */
+/** The build context: the checkout's files that .dockerignore allows. */
 export function context(): readonly string[] {
   const listed = execFileSync('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], {
     cwd: root,

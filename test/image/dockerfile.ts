@@ -8,9 +8,9 @@ export const root = join(__dirname, '..', '..');
 
 export interface Step {
   readonly keyword: string;
-  /** As written, with continued lines joined. */
+  /** The raw arguments, with continuation lines joined. */
   readonly text: string;
-  /** The words, without flags. */
+  /** The arguments without flags. */
   readonly words: readonly string[];
   readonly flags: Readonly<Record<string, string>>;
 }
@@ -42,14 +42,14 @@ function partsOf(instruction: Instruction): Omit<Step, 'keyword'> {
   };
 }
 
-/** The only step of its keyword, and what it says: of JSON when that is its form. */
+/** The stage's only step with this keyword. Throws unless there is exactly one. */
 export function only(stage: Stage, keyword: string): Step {
   const [step, ...others] = stage.steps.filter((each) => each.keyword === keyword);
-  if (!step || others.length > 0) throw new Error(`${stage.name} has not one ${keyword}`);
+  if (!step || others.length > 0) throw new Error(`Expected exactly one ${keyword} in stage ${stage.name}`);
   return step;
 }
 
-/** The command of CMD, or of HEALTHCHECK after its flags: the form that starts no shell. */
+/** Parses the exec-form (JSON) command of a CMD or HEALTHCHECK. */
 export function command({ text }: Step): readonly string[] {
   return JSON.parse(text.slice(text.indexOf('['))) as readonly string[];
 }

@@ -20,7 +20,7 @@ const [uid = '', gid = ''] = only(final, 'USER').text.split(':');
 const withoutMicromamba = withoutTools('micromamba');
 const sandboxed = withoutRoot ?? withoutTools('unshare', 'setpriv', 'mount') ?? withoutMounts();
 
-/** The image's tree and the whole of / read-only, the volume not, and the process of the image's user. */
+/** Runs a command as the image's user, with everything read-only except the volume. */
 const sandbox = `set -e
 mount --make-rprivate /
 mount --bind "$TREE" "$TREE"; mount -o remount,ro,bind "$TREE"
@@ -29,7 +29,7 @@ mount -o remount,ro,bind /
 exec setpriv --reuid="$IMAGE_UID" --regid="$IMAGE_GID" --clear-groups "$@"`;
 
 describe('the Dockerfile', () => {
-  it('starts from one image of Node 24, slim, and one with PostgreSQL, which a release can pin', () => {
+  it('uses a slim Node 24 image and a micromamba image, both of which can be pinned', () => {
     const text = readFileSync(join(root, 'Dockerfile'), 'utf8');
     expect(text).toMatch(/^ARG NODE_IMAGE=node:24-\w+-slim(@sha256:[0-9a-f]{64})?$/m);
     expect(text).toMatch(/^ARG MICROMAMBA_IMAGE=mambaorg\/micromamba:2-debian12-slim(@sha256:[0-9a-f]{64})?$/m);
@@ -37,12 +37,12 @@ describe('the Dockerfile', () => {
     expect(others).toMatchObject([{ name: 'postgresql', image: '${MICROMAMBA_IMAGE}' }]);
   });
 
-  it('ends with a user that is not root, known by its number', () => {
+  it('runs as a numeric non-root user', () => {
     expect(Number(uid)).toBeGreaterThan(0);
     expect(Number(gid)).toBeGreaterThan(0);
   });
 
-  it('is given every script that its scripts load', () => {
+  it('has every imported script in its build context', () => {
     const sent = context().filter((path) => path.startsWith('scripts/'));
     const loaded = sent.flatMap((path) =>
       [...readFileSync(join(root, path), 'utf8').matchAll(/'\.\/([\w-]+\.mjs)'/g)].map(
@@ -53,7 +53,7 @@ describe('the Dockerfile', () => {
     expect(loaded.filter((path) => !sent.includes(path))).toEqual([]);
   });
 
-  it('is given no secret, no data, no test and no history', () => {
+  it('has no secrets, data, tests or git history in its build context', () => {
     const sent = context();
     expect(sent).toContain('apps/server/src/main.ts');
     expect(sent.filter((path) => /^(\.git|\.env|data|test|docs|helm)|\.spec\.ts$/.test(path))).toEqual([]);
@@ -70,7 +70,7 @@ describe('the Dockerfile', () => {
   });
 });
 
-describe('what the Dockerfile does, in a clean folder', () => {
+describe("the Dockerfile's commands, run in a clean directory", () => {
   const folder = mkdtempSync(join(tmpdir(), 'config-guardian-image-'));
   const volume = mkdtempSync(join(tmpdir(), 'config-guardian-volume-'));
   const build = new ImageBuild(folder, withoutMicromamba === undefined ? [] : ['postgresql']);
@@ -118,8 +118,8 @@ describe('what the Dockerfile does, in a clean folder', () => {
     node = spawn(program, args, { cwd: app, env: { ...env, ...forSandbox }, stdio: ['ignore', 'pipe', 'pipe'] });
     for (const stream of [node.stdout, node.stderr]) stream?.on('data', (bytes) => (output += String(bytes)));
     const begun = node;
-    return eventually('the node of the image is ready', async (seen) => {
-      if (seen(begun.exitCode) !== null) throw new Error(`the node of the image has ended:\n${output}`);
+    return eventually('the node is ready', async (seen) => {
+      if (seen(begun.exitCode) !== null) throw new Error(`The node exited:\n${output}`);
       const answer = await fetch(`http://127.0.0.1:${env['PORT']}/ready`).catch(() => undefined);
       return answer?.ok === true && begun;
     });
@@ -134,7 +134,7 @@ describe('what the Dockerfile does, in a clean folder', () => {
     });
   };
 
-  it('performs its commands, and leaves out what only development needs', () => {
+  it('build the app without development dependencies', () => {
     expect(build.commands).toEqual(
       expect.arrayContaining([expect.stringContaining('npm ci --omit=dev'), 'npm run build']),
     );
@@ -150,7 +150,7 @@ describe('what the Dockerfile does, in a clean folder', () => {
     expect(readdirSync(app).sort()).toEqual(['LICENSE', 'NOTICE', 'dist', 'node_modules', 'package.json', 'scripts']);
   });
 
-  it('has cg on its PATH, for its user too', () => {
+  it("put cg on the PATH, executable by the image's user", () => {
     const cg = join(tree, 'usr', 'local', 'bin', 'cg');
     const [program, args] = inSandbox([cg, '--version']);
     const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { version: string };
@@ -160,7 +160,7 @@ describe('what the Dockerfile does, in a clean folder', () => {
 
   itUnless(
     withoutMicromamba,
-    'serves from that tree, with the PostgreSQL inside, is found healthy, and ends in order',
+    'produce a node that serves with its bundled PostgreSQL, passes the health check and shuts down cleanly',
     async () => {
       const env = variables(await freePort());
       const container = await started(env);
@@ -175,7 +175,7 @@ describe('what the Dockerfile does, in a clean folder', () => {
     },
   );
 
-  itUnless(sandboxed, 'lets the node write nothing but its volume', () => {
+  itUnless(sandboxed, 'leave only the volume writable', () => {
     const env = { ...process.env, ...forSandbox };
     const script = `id -u; touch ${app}/x; touch ${app}/node_modules/x; touch /tmp/x-of-the-image; touch ${tree}/data/x && echo written`;
     const [program, args] = inSandbox(['sh', '-c', script]);

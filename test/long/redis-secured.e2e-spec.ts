@@ -18,14 +18,14 @@ const documented = readFileSync(join(__dirname, '..', '..', 'docs', 'operate', '
 const exampleProject = '109d5019-f6d1-41e6-8aa3-86a851b49041';
 const [password, readersPassword] = [randomBytes(12).toString('hex'), randomBytes(12).toString('hex')];
 
-/** The rule that the documentation gives for a user, with a password and a project. */
+/** The documented ACL rule for a user, with this password and project filled in. */
 function ruleOf(user: string, secret: string, projectId = exampleProject): readonly string[] {
   const rule = new RegExp(`^user ${user} (.+)$`, 'm').exec(documented)?.[1];
   if (rule === undefined) throw new Error(`docs/operate/redis.md has no user ${user}`);
   return rule.replace('>...', `>${secret}`).replaceAll(exampleProject, projectId).split(' ');
 }
 
-describeUnless(withoutRedis, 'a Redis over TLS, with the users of the documentation', () => {
+describeUnless(withoutRedis, 'Redis with TLS and the documented ACL users', () => {
   const directory = temporaryDirectory();
   const authority = anAuthority('of Redis');
   let redis: RedisServer;
@@ -63,7 +63,7 @@ describeUnless(withoutRedis, 'a Redis over TLS, with the users of the documentat
 
   const mirror = async () => (await world.asAdmin('get', '/v1/cluster/mirror').expect(200)).body;
 
-  it('takes the mirror, its rebuild and the limits of a node; a reader sees one project and changes nothing', async () => {
+  it('allows the node to mirror, rebuild and rate limit, and the reader to read only one project', async () => {
     const [project, other] = [await world.aProject(), await world.aProject()];
     const schema = await world.aSchema();
     await world.aConfig(project, schema, 'app', { port: 8080 });
@@ -84,9 +84,9 @@ describeUnless(withoutRedis, 'a Redis over TLS, with the users of the documentat
     for (const secret of [password, project.apiKey]) expect(node.output).not.toContain(secret);
   });
 
-  it('has a span for what a request waits for it', async () => {
-    // On a busy machine a node may think Redis away for a moment, and not ask it.
-    const spans = await eventually('a request has asked Redis', () => {
+  it('records a span when a request waits for Redis', async () => {
+    // On a busy machine the node may briefly consider Redis down and skip the call, so retry.
+    const spans = await eventually('a request has called Redis', () => {
       const [trace, parent] = [randomBytes(16).toString('hex'), randomBytes(8).toString('hex')];
       const wrong = { email: `${unique('nobody')}@example.com`, password: 'not the password' };
       const headers = { traceparent: `00-${trace}-${parent}-01` };
@@ -102,7 +102,7 @@ describeUnless(withoutRedis, 'a Redis over TLS, with the users of the documentat
     expect(call).toMatchObject({ parent: request?.id, attributes: { 'db.system.name': 'redis' } });
   });
 
-  it('that takes nothing more is told of with its reason, and without the content that it did not take', async () => {
+  it('logs the reason for a rejected write, but not the config content', async () => {
     const [project, schema] = [await world.aProject(), await world.aSchema({})];
     await redis.client.config('SET', 'maxmemory', '1');
     try {
@@ -114,7 +114,7 @@ describeUnless(withoutRedis, 'a Redis over TLS, with the users of the documentat
     }
   });
 
-  it('that hangs while many ask is no reason for a warning of the process', async () => {
+  it('causes no process warning when Redis hangs under concurrent requests', async () => {
     const wrong = (n: number) => ({ email: `${n}@example.com`, password: 'not the password' });
     redis.pause();
     try {
@@ -127,10 +127,10 @@ describeUnless(withoutRedis, 'a Redis over TLS, with the users of the documentat
   });
 
   it.each([
-    ['a certificate of an authority that is not known', () => ({ redisTlsCa: anAuthority('another').ca })],
-    ['a password that is not the right one', () => ({ redisUrl: url('config-guardian', 'wrong') })],
-    ['a user that is off', () => ({ redisUrl: url('nobody', password) })],
-  ])('is not used with %s, and its password is in no line of the log', async (_, wrong) => {
+    ['a certificate from an unknown CA', () => ({ redisTlsCa: anAuthority('another').ca })],
+    ['a wrong password', () => ({ redisUrl: url('config-guardian', 'wrong') })],
+    ['a disabled user', () => ({ redisUrl: url('nobody', password) })],
+  ])('fails to connect with %s, and does not log the password', async (_, wrong) => {
     const told: unknown[] = [];
     const log = { warn: (...line: unknown[]) => told.push(line), info: (...line: unknown[]) => told.push(line) };
     const settings = { redisUrl: url('config-guardian', password), redisTlsCa: authority.ca, redisMirror: false };

@@ -1,10 +1,10 @@
-# Run by promtool, and by npm run test:deploy where promtool is installed (apt-get install prometheus).
+# Run with promtool. npm run test:deploy does so if it is installed (apt-get install prometheus).
 rule_files:
   - ../../helm/config-guardian/rules/records.yaml
   - ../../helm/config-guardian/rules/alerts.yaml
 evaluation_interval: 1m
 tests:
-  - name: 'tells at once that states differ'
+  - name: 'fires immediately when states differ'
     interval: 1m
     input_series:
       - series: 'config_guardian_state_members_apart{job="config-guardian",namespace="prod",service="cg",instance="a"}'
@@ -21,15 +21,15 @@ tests:
         exp_alerts:
           - exp_labels: { namespace: prod, service: cg, job: config-guardian, instance: a, severity: critical }
             exp_annotations:
-              summary: 'a sees 1 members with another state at the same index.'
-              description: 'The copies of the data differ. The minority has stopped serving; without a majority all have.'
+              summary: 'The state of a differs from 1 other nodes at the same log index.'
+              description: 'Nodes in the minority have stopped serving. If no majority agrees, all nodes have stopped.'
               runbook_url: docs/runbook.md#configguardianstatediffers
           - exp_labels: { namespace: prod, service: cg, job: config-guardian, instance: b, severity: critical }
             exp_annotations:
-              summary: 'b sees 1 members with another state at the same index.'
-              description: 'The copies of the data differ. The minority has stopped serving; without a majority all have.'
+              summary: 'The state of b differs from 1 other nodes at the same log index.'
+              description: 'Nodes in the minority have stopped serving. If no majority agrees, all nodes have stopped.'
               runbook_url: docs/runbook.md#configguardianstatediffers
-  - name: 'reports a node that cannot decrypt, and not the healthy one'
+  - name: 'fires only for the node that cannot decrypt'
     interval: 1m
     input_series:
       - series: 'config_guardian_undecryptable_values{job="config-guardian",namespace="prod",service="cg",instance="a"}'
@@ -45,9 +45,9 @@ tests:
           - exp_labels: { namespace: prod, service: cg, job: config-guardian, instance: a, severity: critical }
             exp_annotations:
               summary: 'a cannot decrypt 3 stored values.'
-              description: 'Its SECRETS_KEYS lacks a key or has a different value for it. Reads of configs with these secrets fail on this node.'
+              description: 'A key in SECRETS_KEYS is missing or wrong. Reads of configs that use the affected secrets fail on this node.'
               runbook_url: docs/runbook.md#configguardiancannotdecrypt
-  - name: 'reports keys that keep differing, and not a rolling restart'
+  - name: 'fires for a lasting key mismatch, but not during a rolling restart'
     interval: 1m
     input_series:
       - series: 'config_guardian_encryption_key_mismatch{job="config-guardian",namespace="prod",service="cg",instance="a"}'
@@ -62,10 +62,10 @@ tests:
         exp_alerts:
           - exp_labels: { namespace: prod, service: cg, job: config-guardian, instance: a, severity: warning }
             exp_annotations:
-              summary: 'a has other SECRETS_KEYS than another member.'
-              description: 'A key is missing or has a different value on some nodes, so it is not used for a rotation or a first secret.'
+              summary: 'SECRETS_KEYS differs between a and another node.'
+              description: 'A key is missing or wrong on some nodes, so it cannot be used for a rotation or for the first secret.'
               runbook_url: docs/runbook.md#configguardiankeymismatch
-  - name: 'tells a database that is away, and not that of a node that starts'
+  - name: 'fires for an unavailable database, but not while the node is starting'
     interval: 1m
     input_series:
       - series: 'config_guardian_persister_connected{job="config-guardian",namespace="prod",service="cg",instance="a"}'
@@ -88,10 +88,10 @@ tests:
         exp_alerts:
           - exp_labels: { namespace: prod, service: cg, job: config-guardian, instance: a, severity: critical }
             exp_annotations:
-              summary: 'a has no connection to its PostgreSQL.'
-              description: 'Reads of current values go on, and so do writes until the memory for what PostgreSQL misses is full. Requests for history get 503.'
+              summary: 'a cannot connect to its PostgreSQL.'
+              description: 'History requests fail with 503. Reads of current values continue, and so do writes until the in-memory queue is full.'
               runbook_url: docs/runbook.md#configguardiandatabasedown
-  - name: 'tells a shared database that confirms nothing to anybody, though all are connected'
+  - name: 'fires when a shared database completes no commits, although all replicas are connected'
     interval: 1m
     input_series:
       - series: 'config_guardian_log_is_shared{job="config-guardian",namespace="prod",service="cg",instance="a"}'
@@ -112,10 +112,10 @@ tests:
         exp_alerts:
           - exp_labels: { namespace: prod, service: cg, severity: critical }
             exp_annotations:
-              summary: 'The PostgreSQL that all of prod/cg share confirms nothing.'
-              description: 'Nothing can be changed, and only reads with consistency=local are answered. It is away, or its commits wait for a standby.'
+              summary: 'The shared PostgreSQL of prod/cg is not completing commits.'
+              description: 'Only reads with consistency=local work. PostgreSQL is down, or is waiting for a synchronous standby.'
               runbook_url: docs/runbook.md#configguardiandatabaseconfirmsnothing
-  - name: 'tells a database that falls behind'
+  - name: 'fires when a database falls behind'
     interval: 1m
     input_series:
       - series: 'config_guardian_raft_applied_index{job="config-guardian",namespace="prod",service="cg",instance="a"}'
@@ -138,10 +138,10 @@ tests:
         exp_alerts:
           - exp_labels: { namespace: prod, service: cg, job: config-guardian, instance: a, severity: warning }
             exp_annotations:
-              summary: 'PostgreSQL of a misses changes that are two minutes old.'
-              description: 'It shows changes up to 40 only. History reads wait, and the memory that holds the rest grows.'
+              summary: 'The PostgreSQL of a is more than two minutes behind.'
+              description: 'It has flushed up to index 40. History reads wait, and the in-memory queue is growing.'
               runbook_url: docs/runbook.md#configguardiandatabaselags
-  - name: 'tells writes that wait while nothing is committed'
+  - name: 'fires when writes are pending and nothing is committed'
     interval: 1m
     input_series:
       - series: 'config_guardian_raft_pending_proposals{job="config-guardian",namespace="prod",service="cg",instance="a"}'
@@ -164,10 +164,10 @@ tests:
         exp_alerts:
           - exp_labels: { namespace: prod, service: cg, job: config-guardian, instance: a, severity: critical }
             exp_annotations:
-              summary: 'Writes wait on a and nothing is committed.'
-              description: '7 proposals or more have waited for two minutes: a disk that does not sync, or peers that do not acknowledge.'
+              summary: 'Writes on a are not being committed.'
+              description: 'At least 7 proposals have been pending for two minutes. A disk is stalled, or peers are not acknowledging.'
               runbook_url: docs/runbook.md#configguardianwritesstall
-  - name: 'tells elections that repeat'
+  - name: 'fires for repeated elections'
     interval: 1m
     input_series:
       - series: 'config_guardian_raft_takeovers_total{job="config-guardian",namespace="prod",service="cg",instance="a"}'
@@ -184,12 +184,12 @@ tests:
         exp_alerts:
           - exp_labels: { namespace: prod, service: cg, severity: warning }
             exp_annotations:
-              summary: 'prod/cg has lost its leader 5 times within 15 minutes.'
-              description: 'Each election stops writes for a moment. Slow disks, a full processor and lossy networks are what causes them.'
+              summary: 'prod/cg has lost its leader 5 times in 15 minutes.'
+              description: 'Each election briefly pauses writes. Common causes are slow disks, CPU saturation and packet loss.'
               runbook_url: docs/runbook.md#configguardianelectionsrepeat
       - eval_time: 22m
         alertname: ConfigGuardianElectionsRepeat
-  - name: 'tells a disk that syncs slowly'
+  - name: 'fires for slow fsyncs'
     interval: 1m
     input_series:
       - series: 'config_guardian_log_sync_duration_seconds_bucket{job="config-guardian",namespace="prod",service="cg",instance="a",le="0.25"}'
@@ -212,10 +212,10 @@ tests:
         exp_alerts:
           - exp_labels: { namespace: prod, service: cg, instance: a, severity: warning }
             exp_annotations:
-              summary: 'The disk of a takes 497.5ms for a sync.'
-              description: 'One sync of a hundred takes so long or longer. Every write waits for the disks of a majority; heartbeats wait too when it gets worse.'
+              summary: 'p99 fsync latency on a is 497.5ms.'
+              description: 'Every write waits for fsync on a majority of nodes. If the latency rises further, heartbeats are delayed too.'
               runbook_url: docs/runbook.md#configguardiansyncslow
-  - name: 'tells a disk that fills'
+  - name: 'fires when a disk is nearly full'
     interval: 1m
     input_series:
       - series: 'config_guardian_data_directory_free_bytes{job="config-guardian",namespace="prod",service="cg",instance="a"}'
@@ -234,10 +234,10 @@ tests:
         exp_alerts:
           - exp_labels: { namespace: prod, service: cg, job: config-guardian, instance: a, severity: critical }
             exp_annotations:
-              summary: '9% of the disk of a is left.'
-              description: 'A node whose disk is full stops: it can acknowledge nothing that it cannot keep.'
+              summary: 'The data disk of a has only 9% free.'
+              description: 'The node exits when it can no longer write its log.'
               runbook_url: docs/runbook.md#configguardiandiskfills
-  - name: 'tells a member that knows no leader'
+  - name: 'fires for a node without a leader'
     interval: 1m
     input_series:
       - series: 'config_guardian_raft_knows_leader{job="config-guardian",namespace="prod",service="cg",instance="a"}'
@@ -252,17 +252,17 @@ tests:
         exp_alerts:
           - exp_labels: { namespace: prod, service: cg, job: config-guardian, instance: a, severity: warning }
             exp_annotations:
-              summary: 'a knows no leader.'
-              description: 'It refuses writes and linearizable reads. When it is alone with that, it is cut off from the majority.'
+              summary: 'a has no leader.'
+              description: 'It rejects writes and linearizable reads. If no other node is affected, it is cut off from the quorum.'
               runbook_url: docs/runbook.md#configguardianleaderunknown
-  - name: 'tells which member lags behind the leader'
+  - name: 'names the follower that lags behind the leader'
     interval: 1m
     input_series:
       - series: 'config_guardian_raft_peer_lag_entries{job="config-guardian",namespace="prod",service="cg",instance="a",member="c",role="voter"}'
         values: '20000x20'
       - series: 'config_guardian_raft_peer_lag_entries{job="config-guardian",namespace="prod",service="cg",instance="a",member="b",role="voter"}'
         values: '3x20'
-      # Scaled away.
+      # A scaled-down replica.
       - series: 'config_guardian_raft_peer_lag_entries{job="config-guardian",namespace="prod",service="cg",instance="a",member="replica-3",role="learner"}'
         values: '90000x20'
     alert_rule_test:
@@ -282,10 +282,10 @@ tests:
                 severity: warning,
               }
             exp_annotations:
-              summary: 'c misses 20000 entries that a, which leads, has.'
-              description: 'It is down, cut off or too slow. If another member fails, it cannot take its place. Once the log has been trimmed, it needs a snapshot.'
+              summary: 'c is 20000 entries behind the leader a.'
+              description: 'It is down, unreachable or too slow, and cannot stand in for a failed node. It will need a snapshot once the log is trimmed.'
               runbook_url: docs/runbook.md#configguardianpeerlags
-  - name: 'tells certificates that expire, two weeks and three days before'
+  - name: 'fires two weeks and three days before a certificate expires'
     interval: 1m
     input_series:
       - series: 'config_guardian_certificate_expiry_seconds{job="config-guardian",namespace="prod",service="cg",instance="a",use="api"}'
@@ -302,8 +302,8 @@ tests:
         exp_alerts:
           - exp_labels: { namespace: prod, service: cg, job: config-guardian, instance: a, use: api, severity: warning }
             exp_annotations:
-              summary: 'The certificate of a for api expires in 11d 13h 36m 40s.'
-              description: 'It is what the node shows now; a new one in the same files is taken without a restart.'
+              summary: 'The api certificate of a expires in 11d 13h 36m 40s.'
+              description: 'Replace the certificate files. The node reloads them without a restart.'
               runbook_url: docs/runbook.md#configguardiancertificateexpires
       - eval_time: 10m
         alertname: ConfigGuardianCertificateExpiresSoon
@@ -311,10 +311,10 @@ tests:
           - exp_labels:
               { namespace: prod, service: cg, job: config-guardian, instance: b, use: peers, severity: critical }
             exp_annotations:
-              summary: 'The certificate of b for peers expires within three days.'
-              description: 'After that clients, or the other members, refuse each new connection to it.'
+              summary: 'The peers certificate of b expires within three days.'
+              description: 'Once it has expired, new connections from clients or peers fail.'
               runbook_url: docs/runbook.md#configguardiancertificateexpiressoon
-  - name: 'tells a new certificate that is refused for longer than its files take to change'
+  - name: 'fires for a rejected certificate, but not while its files are being replaced'
     interval: 1m
     input_series:
       - series: 'config_guardian_certificate_refused{job="config-guardian",namespace="prod",service="cg",instance="a",use="api"}'
@@ -329,10 +329,10 @@ tests:
         exp_alerts:
           - exp_labels: { namespace: prod, service: cg, job: config-guardian, instance: a, use: api, severity: warning }
             exp_annotations:
-              summary: 'a refuses the new certificate for api.'
-              description: 'It goes on with the one before until that expires. Its log says what is wrong with the files.'
+              summary: 'a rejected its new api certificate.'
+              description: 'It keeps using the old certificate until that expires. Its logs give the reason.'
               runbook_url: docs/runbook.md#configguardiancertificaterefused
-  - name: 'tells that a clock is wrong, and not that one is a little late'
+  - name: 'fires for a wrong clock, but not for a small skew'
     interval: 1m
     input_series:
       - series: 'config_guardian_log_time_ahead_seconds{job="config-guardian",namespace="prod",service="cg",instance="a"}'
@@ -347,10 +347,10 @@ tests:
         exp_alerts:
           - exp_labels: { namespace: prod, service: cg, job: config-guardian, instance: a, severity: warning }
             exp_annotations:
-              summary: 'The log is 2m 0s ahead of the clock of a.'
-              description: 'One of the clocks is wrong. Replaced API keys and sessions end too soon while that of a leader is ahead.'
+              summary: 'Log timestamps are 2m 0s ahead of the clock on a.'
+              description: 'A node has the wrong time. Sessions and API key grace periods expire early while the leader has a fast clock.'
               runbook_url: docs/runbook.md#configguardianlogtimeahead
-  - name: 'tells of receivers that accept nothing for an hour, and of none that was away for a while'
+  - name: 'fires for webhooks that fail for an hour, but not for a short outage'
     interval: 1m
     input_series:
       - series: 'config_guardian_webhooks_failing{job="config-guardian",namespace="prod",service="cg",instance="a"}'
@@ -365,10 +365,10 @@ tests:
         exp_alerts:
           - exp_labels: { namespace: prod, service: cg, job: config-guardian, instance: a, severity: warning }
             exp_annotations:
-              summary: 'Receivers of 2 webhooks have accepted nothing for an hour.'
-              description: 'a leads and goes on trying. After five days of failure a webhook is disabled. Nothing else is affected.'
+              summary: '2 webhooks have been failing for an hour.'
+              description: 'The leader a keeps retrying, and disables a webhook after five days of failures. Nothing else is affected.'
               runbook_url: docs/runbook.md#configguardianwebhooksfail
-  - name: 'tells that Redis is not written, and that something outside is away'
+  - name: 'fires when the Redis mirror lags and a circuit breaker is open'
     interval: 1m
     input_series:
       - series: 'config_guardian_mirror_lag_seconds{job="config-guardian",namespace="prod",service="cg",instance="a"}'
@@ -391,8 +391,8 @@ tests:
         exp_alerts:
           - exp_labels: { namespace: prod, service: cg, job: config-guardian, instance: a, severity: warning }
             exp_annotations:
-              summary: 'Redis has not had every change for 2m 31s.'
-              description: 'a leads and cannot write the mirror. Who reads configs from Redis reads old ones; the API is not affected.'
+              summary: 'The Redis mirror is 2m 31s behind.'
+              description: 'The leader a cannot update the mirror, so its readers get stale values. The API is not affected.'
               runbook_url: docs/runbook.md#configguardianmirrorlags
       - eval_time: 9m
         alertname: ConfigGuardianOutsideAway
@@ -410,6 +410,6 @@ tests:
                 severity: warning,
               }
             exp_annotations:
-              summary: 'b does without redis (limits).'
-              description: 'Calls to it failed, so it is only tried now and then. Without shared limits each node counts for itself.'
+              summary: 'redis (limits) is unavailable to b.'
+              description: 'The circuit breaker is open, so the node retries only occasionally. If Redis is affected, rate limits apply per node.'
               runbook_url: docs/runbook.md#configguardianoutsideaway

@@ -1,10 +1,10 @@
-# Run by promtool, and by npm run test:deploy where promtool is installed (apt-get install prometheus).
+# Run with promtool. npm run test:deploy does so if it is installed (apt-get install prometheus).
 rule_files:
   - ../../helm/config-guardian/rules/records.yaml
   - ../../helm/config-guardian/rules/alerts.yaml
 evaluation_interval: 1m
 tests:
-  - name: 'tells at once when reads burn their budget fast'
+  - name: 'fires quickly for a fast read budget burn'
     interval: 1m
     input_series:
       - series: 'config_guardian_http_request_duration_seconds_count{job="config-guardian",namespace="prod",service="cg",instance="a",method="GET",route="/v1/read/:apiKey/:key",status="200"}'
@@ -17,18 +17,18 @@ tests:
         exp_alerts:
           - exp_labels: { namespace: prod, service: cg, severity: critical }
             exp_annotations:
-              summary: '2% of the reads of prod/cg take longer than 100 ms.'
-              description: '99.9 % of a month are to be faster. At this rate, seen over 5m and 1h, the budget of a month is gone in two days.'
+              summary: '2% of reads on prod/cg take longer than 100 ms.'
+              description: 'The SLO is 99.9%. At the burn rate over 5m and 1h, the monthly error budget lasts two days.'
               runbook_url: docs/runbook.md#configguardianreadlatencyburnsfast
       - eval_time: 70m
         alertname: ConfigGuardianReadLatencyBurnsFast
         exp_alerts:
           - exp_labels: { namespace: prod, service: cg, severity: critical }
             exp_annotations:
-              summary: '2% of the reads of prod/cg take longer than 100 ms.'
-              description: '99.9 % of a month are to be faster. At this rate, seen over 5m and 1h, the budget of a month is gone in two days.'
+              summary: '2% of reads on prod/cg take longer than 100 ms.'
+              description: 'The SLO is 99.9%. At the burn rate over 5m and 1h, the monthly error budget lasts two days.'
               runbook_url: docs/runbook.md#configguardianreadlatencyburnsfast
-  - name: 'tells later when reads burn their budget slowly'
+  - name: 'fires later for a slow read budget burn'
     interval: 1m
     input_series:
       - series: 'config_guardian_http_request_duration_seconds_count{job="config-guardian",namespace="prod",service="cg",instance="a",method="GET",route="/v1/read/:apiKey/:key",status="200"}'
@@ -43,10 +43,10 @@ tests:
         exp_alerts:
           - exp_labels: { namespace: prod, service: cg, severity: warning }
             exp_annotations:
-              summary: '0.8% of the reads of prod/cg take longer than 100 ms.'
-              description: '99.9 % of a month are to be faster. At this rate, seen over 30m and 6h, the budget of a month is gone in five days.'
+              summary: '0.8% of reads on prod/cg take longer than 100 ms.'
+              description: 'The SLO is 99.9%. At the burn rate over 30m and 6h, the monthly error budget lasts five days.'
               runbook_url: docs/runbook.md#configguardianreadlatencyburnsslow
-  - name: 'does not take reads that wait for slow ones'
+  - name: 'does not count long polls as slow reads'
     interval: 1m
     input_series:
       - series: 'config_guardian_http_request_duration_seconds_count{job="config-guardian",namespace="prod",service="cg",instance="a",method="GET",route="/v1/read/:apiKey/:key?waitIndex",status="200"}'
@@ -62,7 +62,7 @@ tests:
         alertname: ConfigGuardianReadLatencyBurnsFast
       - eval_time: 400m
         alertname: ConfigGuardianReadLatencyBurnsSlow
-  - name: 'forgets a burst of slow reads when it is over'
+  - name: 'resolves after a burst of slow reads'
     interval: 1m
     input_series:
       - series: 'config_guardian_http_request_duration_seconds_count{job="config-guardian",namespace="prod",service="cg",instance="a",method="GET",route="/v1/read",status="200"}'
@@ -75,12 +75,12 @@ tests:
         exp_alerts:
           - exp_labels: { namespace: prod, service: cg, severity: critical }
             exp_annotations:
-              summary: '50% of the reads of prod/cg take longer than 100 ms.'
-              description: '99.9 % of a month are to be faster. At this rate, seen over 5m and 1h, the budget of a month is gone in two days.'
+              summary: '50% of reads on prod/cg take longer than 100 ms.'
+              description: 'The SLO is 99.9%. At the burn rate over 5m and 1h, the monthly error budget lasts two days.'
               runbook_url: docs/runbook.md#configguardianreadlatencyburnsfast
       - eval_time: 58m
         alertname: ConfigGuardianReadLatencyBurnsFast
-  - name: 'tells when changes burn their budget fast'
+  - name: 'fires for a fast write budget burn'
     interval: 1m
     input_series:
       - series: 'config_guardian_http_request_duration_seconds_count{job="config-guardian",namespace="prod",service="cg",instance="a",method="PUT",route="/v1/projects/:projectId/configs/:key",status="200"}'
@@ -93,18 +93,18 @@ tests:
         exp_alerts:
           - exp_labels: { namespace: prod, service: cg, severity: critical }
             exp_annotations:
-              summary: '20% of the writes of prod/cg take longer than 500 ms.'
-              description: '99 % of a month are to be faster. At this rate, seen over 5m and 1h, the budget of a month is gone in two days.'
+              summary: '20% of writes on prod/cg take longer than 500 ms.'
+              description: 'The SLO is 99%. At the burn rate over 5m and 1h, the monthly error budget lasts two days.'
               runbook_url: docs/runbook.md#configguardianwritelatencyburnsfast
       - eval_time: 400m
         alertname: ConfigGuardianWriteLatencyBurnsSlow
         exp_alerts:
           - exp_labels: { namespace: prod, service: cg, severity: warning }
             exp_annotations:
-              summary: '20% of the writes of prod/cg take longer than 500 ms.'
-              description: '99 % of a month are to be faster. At this rate, seen over 30m and 6h, the budget of a month is gone in five days.'
+              summary: '20% of writes on prod/cg take longer than 500 ms.'
+              description: 'The SLO is 99%. At the burn rate over 30m and 6h, the monthly error budget lasts five days.'
               runbook_url: docs/runbook.md#configguardianwritelatencyburnsslow
-  - name: 'tells later when changes burn their budget slowly'
+  - name: 'fires later for a slow write budget burn'
     interval: 1m
     input_series:
       - series: 'config_guardian_http_request_duration_seconds_count{job="config-guardian",namespace="prod",service="cg",instance="a",method="PUT",route="/v1/projects/:projectId/configs/:key",status="200"}'
@@ -119,10 +119,10 @@ tests:
         exp_alerts:
           - exp_labels: { namespace: prod, service: cg, severity: warning }
             exp_annotations:
-              summary: '8% of the writes of prod/cg take longer than 500 ms.'
-              description: '99 % of a month are to be faster. At this rate, seen over 30m and 6h, the budget of a month is gone in five days.'
+              summary: '8% of writes on prod/cg take longer than 500 ms.'
+              description: 'The SLO is 99%. At the burn rate over 30m and 6h, the monthly error budget lasts five days.'
               runbook_url: docs/runbook.md#configguardianwritelatencyburnsslow
-  - name: 'expects logins, schemas and backups to take their time'
+  - name: 'ignores slow logins, schema updates and backups'
     interval: 1m
     input_series:
       - series: 'config_guardian_http_request_duration_seconds_count{job="config-guardian",namespace="prod",service="cg",instance="a",method="POST",route="/v1/auth/login",status="200"}'

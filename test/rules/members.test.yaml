@@ -1,10 +1,10 @@
-# Run by promtool, and by npm run test:deploy where promtool is installed (apt-get install prometheus).
+# Run with promtool. npm run test:deploy does so if it is installed (apt-get install prometheus).
 rule_files:
   - ../../helm/config-guardian/rules/records.yaml
   - ../../helm/config-guardian/rules/alerts.yaml
 evaluation_interval: 1m
 tests:
-  - name: 'tells that nothing is scraped'
+  - name: 'fires when there are no targets'
     interval: 1m
     input_series:
       - series: 'up{job="other"}'
@@ -17,10 +17,10 @@ tests:
         exp_alerts:
           - exp_labels: { job: config-guardian, severity: critical }
             exp_annotations:
-              summary: 'Prometheus scrapes no node of Config Guardian.'
-              description: 'No target has the job config-guardian: nothing below can be seen.'
+              summary: 'Prometheus has no Config Guardian targets.'
+              description: 'The job config-guardian has no targets, so no other alert can fire.'
               runbook_url: docs/runbook.md#configguardianabsent
-  - name: 'tells a cluster without a leader after a minute'
+  - name: 'fires after a minute without a leader'
     interval: 1m
     input_series:
       - series: 'config_guardian_raft_is_leader{job="config-guardian",namespace="prod",service="cg",instance="a"}'
@@ -37,10 +37,10 @@ tests:
         exp_alerts:
           - exp_labels: { namespace: prod, service: cg, severity: critical }
             exp_annotations:
-              summary: 'No member leads prod/cg.'
-              description: 'Writes and linearizable reads are refused with 503 no-leader. An election takes about ELECTION_MS; this lasts longer.'
+              summary: 'prod/cg has no leader.'
+              description: 'Writes and linearizable reads fail with 503 no-leader. A normal election takes only about ELECTION_MS.'
               runbook_url: docs/runbook.md#configguardiannoleader
-  - name: 'tells one lost member, and no lost majority'
+  - name: 'reports one node down, but no lost quorum'
     interval: 1m
     input_series:
       - series: 'up{job="config-guardian",namespace="prod",service="cg",instance="a"}'
@@ -57,12 +57,12 @@ tests:
         exp_alerts:
           - exp_labels: { namespace: prod, service: cg, severity: warning }
             exp_annotations:
-              summary: 'A member of prod/cg is down; 2 answer.'
-              description: 'The cluster goes on, with one failure less in reserve.'
+              summary: 'A voter in prod/cg is down (2 up).'
+              description: 'The cluster is still serving, but tolerates one failure fewer.'
               runbook_url: docs/runbook.md#configguardianmemberdown
       - eval_time: 12m
         alertname: ConfigGuardianMajorityLost
-  - name: 'tells a lost majority, also of members whose targets are gone'
+  - name: 'reports a lost quorum, even if the targets have disappeared'
     interval: 1m
     input_series:
       - series: 'up{job="config-guardian",namespace="prod",service="cg",instance="a"}'
@@ -79,10 +79,10 @@ tests:
         exp_alerts:
           - exp_labels: { namespace: prod, service: cg, severity: critical }
             exp_annotations:
-              summary: 'Only a minority of the members of prod/cg answer.'
-              description: 'The others cannot decide anything. No acknowledged write is lost as long as the disks of a majority exist.'
+              summary: 'prod/cg has lost its quorum.'
+              description: 'Writes fail until a majority of voters is back. No acknowledged write is lost while a majority of disks survives.'
               runbook_url: docs/runbook.md#configguardianmajoritylost
-  - name: 'misses no majority of replicas that share a database, while one of them answers'
+  - name: 'reports no lost quorum while one shared-database replica is up'
     interval: 1m
     input_series:
       - series: 'up{job="config-guardian",namespace="prod",service="cg",instance="a"}'
@@ -105,18 +105,18 @@ tests:
         exp_alerts:
           - exp_labels: { namespace: prod, service: cg, job: config-guardian, instance: a, severity: warning }
             exp_annotations:
-              summary: 'The replica a does not answer.'
-              description: 'It is meant to run. Nothing is at risk; the others do its share of the work.'
+              summary: 'Replica a is down.'
+              description: 'No data is at risk. The other nodes take over its traffic.'
               runbook_url: docs/runbook.md#configguardianreplicadown
       - eval_time: 45m
         alertname: ConfigGuardianMajorityLost
         exp_alerts:
           - exp_labels: { namespace: prod, service: cg, severity: critical }
             exp_annotations:
-              summary: 'Only a minority of the members of prod/cg answer.'
-              description: 'The others cannot decide anything. No acknowledged write is lost as long as the disks of a majority exist.'
+              summary: 'prod/cg has lost its quorum.'
+              description: 'Writes fail until a majority of voters is back. No acknowledged write is lost while a majority of disks survives.'
               runbook_url: docs/runbook.md#configguardianmajoritylost
-  - name: 'tells a read replica that should run, and nothing of those that were scaled away'
+  - name: 'fires for a read replica that is down, but not for scaled-down ones'
     interval: 1m
     input_series:
       - series: 'up{job="config-guardian",namespace="prod",service="cg",component="member",instance="a"}'
@@ -153,10 +153,10 @@ tests:
                 severity: warning,
               }
             exp_annotations:
-              summary: 'The replica replica-0 does not answer.'
-              description: 'It is meant to run. Nothing is at risk; the others do its share of the work.'
+              summary: 'Replica replica-0 is down.'
+              description: 'No data is at risk. The other nodes take over its traffic.'
               runbook_url: docs/runbook.md#configguardianreplicadown
-  - name: 'tells a lost majority of two members and of one, each cluster by itself'
+  - name: 'reports a lost quorum separately for a two-node and a one-node cluster'
     interval: 1m
     input_series:
       - series: 'up{job="config-guardian",namespace="two",service="cg",instance="a"}'
@@ -173,15 +173,15 @@ tests:
         exp_alerts:
           - exp_labels: { namespace: one, service: cg, severity: critical }
             exp_annotations:
-              summary: 'Only a minority of the members of one/cg answer.'
-              description: 'The others cannot decide anything. No acknowledged write is lost as long as the disks of a majority exist.'
+              summary: 'one/cg has lost its quorum.'
+              description: 'Writes fail until a majority of voters is back. No acknowledged write is lost while a majority of disks survives.'
               runbook_url: docs/runbook.md#configguardianmajoritylost
           - exp_labels: { namespace: two, service: cg, severity: critical }
             exp_annotations:
-              summary: 'Only a minority of the members of two/cg answer.'
-              description: 'The others cannot decide anything. No acknowledged write is lost as long as the disks of a majority exist.'
+              summary: 'two/cg has lost its quorum.'
+              description: 'Writes fail until a majority of voters is back. No acknowledged write is lost while a majority of disks survives.'
               runbook_url: docs/runbook.md#configguardianmajoritylost
-  - name: 'tells a member that is cut off, and not one that is slow to start'
+  - name: 'fires for a partitioned node, but not for one that starts slowly'
     interval: 1m
     input_series:
       - series: 'config_guardian_http_request_duration_seconds_count{job="config-guardian",namespace="prod",service="cg",instance="a",method="GET",route="/ready",status="503"}'
@@ -200,10 +200,10 @@ tests:
         exp_alerts:
           - exp_labels: { namespace: prod, service: cg, instance: a, severity: warning }
             exp_annotations:
-              summary: 'a runs and is not ready.'
-              description: 'It answers every probe of /ready with 503: it is cut off from the majority, catches up, lacks its database, or holds another state.'
+              summary: 'a is running but not ready.'
+              description: 'Every /ready probe returns 503. The node is cut off from the quorum, catching up, without its database, or has diverged.'
               runbook_url: docs/runbook.md#configguardianmembernotready
-  - name: 'tells a member that stands still while the others go on'
+  - name: 'fires for a node that stops applying entries'
     interval: 1m
     input_series:
       - series: 'config_guardian_raft_commit_index{job="config-guardian",namespace="prod",service="cg",instance="a"}'
@@ -226,6 +226,6 @@ tests:
         exp_alerts:
           - exp_labels: { namespace: prod, service: cg, job: config-guardian, instance: c, severity: warning }
             exp_annotations:
-              summary: 'c has not applied what was committed two minutes ago.'
-              description: 'It stands at 100. Local reads on it are old, and linearizable ones wait. If another member fails, it cannot take its place.'
+              summary: 'c is more than two minutes behind in applying the log.'
+              description: 'Its applied index is 100. Local reads are stale, linearizable reads wait, and it cannot stand in for a failed node.'
               runbook_url: docs/runbook.md#configguardianmemberlags

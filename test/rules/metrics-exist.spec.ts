@@ -8,7 +8,7 @@ import { NodeProcess } from '../support/node-process';
 import { recorded, rules } from './rules';
 import { exported, selectorsOf } from './selectors';
 
-/** What Prometheus puts on every series, from the job or the service it scrapes. */
+/** Labels that Prometheus adds to every series of a target. */
 const ofTheTarget = new Set(['job', 'instance', 'namespace', 'service']);
 
 describe('a running node', () => {
@@ -27,13 +27,13 @@ describe('a running node', () => {
       RAFT_TLS_CERT: cert,
       RAFT_TLS_KEY: key,
       RAFT_TLS_CA: ca,
-      // Something outside, which is away.
+      // An unreachable Redis produces the external service metrics.
       REDIS_URL: 'redis://127.0.0.1:1',
     });
     await node.start();
-    // A connection that is no peer's, so that there is a series of refusals.
+    // A non-peer connection produces the rejected connections metric.
     await fetch(`http://${peer}`).catch(() => undefined);
-    // And a request without a credential, so that there is a series of problems.
+    // An unauthenticated request produces the problems metric.
     await fetch(`${node.url}/v1/projects`);
     text = await (await fetch(`${node.url}/metrics`)).text();
     metrics = exported(text);
@@ -55,7 +55,7 @@ describe('a running node', () => {
   it.each([
     ...rules.map(({ record, alert: title = record, expr }) => ({ title, expr })),
     ...dashboards.flatMap(({ dashboard }) => queriesOf(dashboard)),
-  ])('exports every metric and label that $title asks for', ({ expr }) => {
+  ])('exports every metric and label that $title uses', ({ expr }) => {
     const asked = selectorsOf(expr).filter(({ metric }) => !recorded.has(metric));
     const missing = asked.flatMap(({ metric, matchers }) => {
       const labels = metrics.get(metric);

@@ -21,7 +21,7 @@ const adminPassword = 'of a cluster that is scraped';
 const missing = withoutTools('prometheus');
 const lacking = installedByGate(missing && `${missing} (apt-get install prometheus)`);
 
-/** Real members with all that the rules look at: peers over TLS, and a Redis, which is away. */
+/** Starts real nodes that export every metric the rules use, with peer TLS and an unreachable Redis. */
 async function threeNodes(directory: string): Promise<readonly NodeProcess[]> {
   const { cert, key, ca } = anAuthority('the cluster').issue('127.0.0.1');
   const ids = ['node-1', 'node-2', 'node-3'];
@@ -38,12 +38,12 @@ async function threeNodes(directory: string): Promise<readonly NodeProcess[]> {
     ),
   );
   await Promise.all(nodes.map((node) => node.start()));
-  // A connection that is no peer's, so that there is a refusal.
+  // A non-peer connection produces the rejected connections metric.
   await fetch(`http://${peers[0]?.address}`).catch(() => undefined);
   return nodes;
 }
 
-/** Prometheus as docker-compose.yml has it, with the same rules, but more often. */
+/** Starts Prometheus with the same rules as docker-compose.yml, but shorter intervals. */
 async function aPrometheus(directory: string, nodes: readonly NodeProcess[]) {
   mkdirSync(directory);
   const target = {
@@ -117,7 +117,7 @@ describeUnless(lacking, 'a Prometheus that scrapes three nodes', () => {
     rmSync(directory, { recursive: true, force: true });
   });
 
-  it('has series for every panel, every rule, every alert without its thresholds and each of its selectors, and no rule that fails', async () => {
+  it('returns data for every panel, rule, alert selector and threshold-free alert, with no failing rules', async () => {
     const whole = [
       ...rules.filter(({ record }) => record),
       ...dashboards.flatMap(({ dashboard }) => queriesOf(dashboard)),
@@ -136,10 +136,10 @@ describeUnless(lacking, 'a Prometheus that scrapes three nodes', () => {
     expect([unhealthy, groups.flatMap((group) => group.rules).length]).toEqual([[], rules.length]);
   });
 
-  it('reads metrics whose names, types and units are as it wants them', async () => {
+  it("scrapes metrics that pass promtool's naming, type and unit checks", async () => {
     const input = await (await fetch(`${nodes[0]?.url}/metrics`)).text();
     const { stdout, stderr } = spawnSync('promtool', ['check', 'metrics'], { input, encoding: 'utf8' });
-    // Those of the library have names that dashboards of Node know.
+    // prom-client's default metrics keep their names, which Node dashboards rely on.
     const faults = `${stdout}${stderr}`.split('\n').filter((line) => !/^$|^nodejs_active_\w+_total /.test(line));
     expect([input.includes('config_guardian_'), faults]).toEqual([true, []]);
   });

@@ -14,12 +14,12 @@ const promtool = (...args: readonly string[]): string =>
   execFileSync('promtool', [...args], { encoding: 'utf8', stdio: 'pipe' });
 
 describeUnless(installedByGate(lacking && `${lacking} (apt-get install prometheus)`), 'promtool', () => {
-  it('takes the rules', () => {
+  it('accepts the rules', () => {
     const printed = promtool('check', 'rules', ...files(rulesDirectory, '.yaml'));
     expect(printed.match(/SUCCESS: [1-9]\d* rules found/g)).toHaveLength(files(rulesDirectory, '.yaml').length);
   });
 
-  it.each(files(__dirname, '.test.yaml'))('sees the alerts fire when they should, and only then: %s', (file) => {
+  it.each(files(__dirname, '.test.yaml'))('passes the alert tests in %s', (file) => {
     expect(promtool('test', 'rules', file)).toMatch(/SUCCESS/);
   });
 });

@@ -10,7 +10,7 @@ import { ScrapedCluster, scrapeSeconds } from './scraped-cluster';
 const lacking = withoutTools('promtool');
 const members = ['a', 'b', 'c'];
 
-/** What promtool says of the alerts that fire in any minute; empty if there is none. */
+/** Returns promtool's report of any alerts that fire, or an empty string if none do. */
 function alertsOf(cluster: ScrapedCluster): string {
   const directory = mkdtempSync(join(tmpdir(), 'config-guardian-rules-'));
   try {
@@ -36,9 +36,9 @@ function alertsOf(cluster: ScrapedCluster): string {
 
 describeUnless(
   installedByGate(lacking && `${lacking} (apt-get install prometheus)`),
-  'an hour of a quiet cluster',
+  'an hour of routine operation',
   () => {
-    it('wakes nobody for a slow read, a slow write, a replaced member, a rotation or a hand-over', () => {
+    it('fires no alert for a slow read, a slow write, a node replacement, a rotation or a leadership transfer', () => {
       const cluster = new ScrapedCluster(members);
       cluster.runFor(5);
       cluster.read('a', true);
@@ -57,7 +57,7 @@ describeUnless(
 
       cluster.handOver();
       cluster.runFor(5);
-      // The clock of a leader was 90 s ahead, and was corrected.
+      // The leader's clock was 90 s ahead, and has been corrected.
       cluster.logAheadSeconds = 90;
       cluster.runFor(25);
 
@@ -65,7 +65,7 @@ describeUnless(
       expect(alertsOf(cluster)).toBe('');
     });
 
-    it('sees an alert that fires, so that its silence means something', () => {
+    it('does fire alerts when the quorum is lost', () => {
       const cluster = new ScrapedCluster(members);
       cluster.runFor(5);
       cluster.lose('b');

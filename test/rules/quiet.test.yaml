@@ -1,10 +1,10 @@
-# Run by promtool, and by npm run test:deploy where promtool is installed (apt-get install prometheus).
+# Run with promtool. npm run test:deploy does so if it is installed (apt-get install prometheus).
 rule_files:
   - ../../helm/config-guardian/rules/records.yaml
   - ../../helm/config-guardian/rules/alerts.yaml
 evaluation_interval: 1m
 tests:
-  - name: 'is silent while all is well: three members, one leader, writes and fast reads'
+  - name: 'fires nothing for a healthy three-node cluster'
     interval: 1m
     input_series:
       - series: 'config_guardian_mirror_lag_seconds{job="config-guardian",namespace="prod",service="cg",instance="a"}'

@@ -1,10 +1,10 @@
-# Run by promtool, and by npm run test:deploy where promtool is installed (apt-get install prometheus).
+# Run with promtool. npm run test:deploy does so if it is installed (apt-get install prometheus).
 rule_files:
   - ../../helm/config-guardian/rules/records.yaml
   - ../../helm/config-guardian/rules/alerts.yaml
 evaluation_interval: 1m
 tests:
-  - name: 'tells a share of errors, and leaves the probes and the streams out of it'
+  - name: 'fires for a high error rate, excluding probes and streams'
     interval: 1m
     input_series:
       - series: 'config_guardian_http_request_duration_seconds_count{job="config-guardian",namespace="prod",service="cg",instance="a",method="GET",route="/v1/read/:key",status="200"}'
@@ -23,10 +23,10 @@ tests:
         exp_alerts:
           - exp_labels: { namespace: prod, service: cg, severity: critical }
             exp_annotations:
-              summary: '5% of the requests to prod/cg fail.'
-              description: 'Answers with a status of 500 and above, 503 among them, without those of the probes.'
+              summary: '5% of requests to prod/cg are failing.'
+              description: 'This counts all 5xx responses, including 503, except for probes and streams.'
               runbook_url: docs/runbook.md#configguardianerrors
-  - name: 'does not tell errors of a cluster that hardly anybody asks'
+  - name: 'ignores errors when there is almost no traffic'
     interval: 1m
     input_series:
       - series: 'config_guardian_http_request_duration_seconds_count{job="config-guardian",namespace="prod",service="cg",instance="a",method="GET",route="none",status="503"}'
@@ -34,7 +34,7 @@ tests:
     alert_rule_test:
       - eval_time: 20m
         alertname: ConfigGuardianErrors
-  - name: 'tells an event loop that is late'
+  - name: 'fires for event loop lag'
     interval: 1m
     input_series:
       - series: 'nodejs_eventloop_lag_p99_seconds{job="config-guardian",namespace="prod",service="cg",instance="a"}'
@@ -51,10 +51,10 @@ tests:
         exp_alerts:
           - exp_labels: { namespace: prod, service: cg, job: config-guardian, instance: a, severity: warning }
             exp_annotations:
-              summary: 'The event loop of a is late by 500ms.'
-              description: 'Everything on the node waits so long, heartbeats too: elections follow when it comes near to ELECTION_MS.'
+              summary: 'p99 event loop lag on a is 500ms.'
+              description: 'Requests and heartbeats are delayed. A lag near ELECTION_MS triggers elections.'
               runbook_url: docs/runbook.md#configguardianeventlooplags
-  - name: 'tells that the files run out'
+  - name: 'fires when file descriptors run low'
     interval: 1m
     input_series:
       - series: 'process_open_fds{job="config-guardian",namespace="prod",service="cg",instance="a"}'
@@ -75,10 +75,10 @@ tests:
         exp_alerts:
           - exp_labels: { namespace: prod, service: cg, instance: a, job: config-guardian, severity: warning }
             exp_annotations:
-              summary: 'a has 90% of the files open that it may open.'
-              description: 'At the limit it takes no more connections, from clients and from peers.'
+              summary: 'a is using 90% of its file descriptors.'
+              description: 'At the limit, it cannot accept connections from clients or peers.'
               runbook_url: docs/runbook.md#configguardianfilesrunout
-  - name: 'tells peers that are refused again and again, and why'
+  - name: 'fires for repeatedly rejected peers, with the reason'
     interval: 1m
     input_series:
       - series: 'config_guardian_peer_refused_connections_total{job="config-guardian",namespace="prod",service="cg",instance="a",reason="secret"}'
@@ -91,6 +91,6 @@ tests:
         exp_alerts:
           - exp_labels: { namespace: prod, service: cg, instance: a, reason: secret, severity: warning }
             exp_annotations:
-              summary: 'a keeps refusing peers: secret.'
-              description: '15 connections of peers were closed within 15 minutes. The cause is another secret, an expired certificate, a removed member, or a stranger.'
+              summary: 'a keeps rejecting peer connections: secret.'
+              description: '15 connections were rejected in 15 minutes. Look for a wrong cluster secret, an expired certificate, a removed node or an unknown client.'
               runbook_url: docs/runbook.md#configguardianpeersrefused

@@ -5,7 +5,7 @@ import { alerts, root, rules } from './rules';
 const runbook = readFileSync(join(root, 'docs', 'runbook.md'), 'utf8');
 const headings = [...runbook.matchAll(/^## (.+)$/gm)].map(([, heading = '']) => heading);
 
-/** As GitHub makes anchors of headings. */
+/** Converts a heading to its GitHub anchor. */
 const anchor = (heading: string) =>
   heading
     .toLowerCase()
@@ -13,19 +13,19 @@ const anchor = (heading: string) =>
     .replaceAll(' ', '-');
 
 describe.each(alerts)('the alert $alert', ({ alert = '', labels, annotations }) => {
-  it('leads to its own section of the runbook, which says what it means, what to look at and what to do', () => {
+  it('links to its own runbook section, with a meaning, a check and a fix', () => {
     const [path, fragment] = (annotations?.['runbook_url'] ?? '').split('#');
     expect(path).toBe('docs/runbook.md');
     expect(headings.filter((heading) => anchor(heading) === fragment)).toEqual([alert]);
     const section = runbook.split(/^## /m).find((text) => text.startsWith(`${alert}\n`));
-    expect([...(section ?? '').matchAll(/^- \*\*(Meaning|Check|Cure)\.\*\* \S/gm)].map(([, part]) => part)).toEqual([
+    expect([...(section ?? '').matchAll(/^- \*\*(Meaning|Check|Fix)\.\*\* \S/gm)].map(([, part]) => part)).toEqual([
       'Meaning',
       'Check',
-      'Cure',
+      'Fix',
     ]);
   });
 
-  it('has a severity that a route exists for, and says what it is about', () => {
+  it('has a routable severity, a summary and a description', () => {
     expect(['critical', 'warning']).toContain(labels?.['severity']);
     expect(annotations?.['summary']).toBeTruthy();
     expect(annotations?.['description']).toBeTruthy();
@@ -41,7 +41,7 @@ describe.each(alerts)('the alert $alert', ({ alert = '', labels, annotations }) 
   });
 });
 
-it('has no section in the runbook for an alert that is none', () => {
+it('has no runbook section for a nonexistent alert', () => {
   const named = headings.filter((heading) => heading.startsWith('ConfigGuardian'));
   expect(named.sort()).toEqual(alerts.map(({ alert }) => alert).sort());
 });

@@ -21,5 +21,5 @@ export const rules: readonly Rule[] = readdirSync(rulesDirectory).flatMap((name)
   (parse(readFileSync(join(rulesDirectory, name), 'utf8')) as RuleFile).groups.flatMap((group) => group.rules),
 );
 export const alerts = rules.filter(({ alert }) => alert !== undefined);
-/** What recording rules add to the names that a node exports. */
+/** The series that recording rules define. */
 export const recorded: ReadonlySet<string> = new Set(rules.flatMap(({ record }) => record ?? []));

@@ -1,10 +1,10 @@
-/** Prometheus scrapes, and evaluates its rules, every so many seconds. */
+/** The scrape and rule evaluation interval. */
 export const scrapeSeconds = 15;
 const scrapesAMinute = 60 / scrapeSeconds;
 
 type Labels = Readonly<Record<string, string>>;
 
-/** What a member counts, by the names and labels of its metrics. They begin anew with its process. */
+/** A node's counters, which reset when it restarts. */
 interface Counters {
   reads: number;
   slowReads: number;
@@ -22,9 +22,11 @@ interface Member {
   counters: Counters;
 }
 
-/** A cluster that is scraped: events change its members, and `runFor` notes what Prometheus sees meanwhile. */
+/**
+ * Simulates a cluster's metrics. Methods change the nodes' state, and `runFor` records what Prometheus would scrape.
+ */
 export class ScrapedCluster {
-  /** How far the time of the log is ahead of the clocks, which agree. */
+  /** How far log time is ahead of the nodes' clocks, which agree with each other. */
   logAheadSeconds = 0;
   readonly #members = new Map<string, Member>();
   readonly #series = new Map<string, string[]>();
@@ -46,12 +48,12 @@ export class ScrapedCluster {
     this.#members.set(id, { id, isUp: true, hasVote: true, counters: nothingCounted() });
   }
 
-  /** It is no member any more, but Prometheus still has its target. */
+  /** Removes the node from the cluster, but leaves its Prometheus target. */
   remove(id: string): void {
     this.#member(id).hasVote = false;
   }
 
-  /** The machine is gone. */
+  /** Simulates a machine failure. */
   lose(id: string): void {
     this.#member(id).isUp = false;
     if (id !== this.#leader) return;
@@ -65,7 +67,7 @@ export class ScrapedCluster {
     this.#term += 1;
   }
 
-  /** In order: a leader hands over first. One scrape finds nobody. */
+  /** A graceful restart: a leader transfers leadership first, and one scrape fails. */
   restart(id: string): void {
     const member = this.#member(id);
     if (id === this.#leader) this.handOver();
@@ -87,7 +89,7 @@ export class ScrapedCluster {
     if (isSlow) this.#member(id).counters.slowWrites += 1;
   }
 
-  /** Somebody reads now and then. */
+  /** Advances time, with one read per node per minute. */
   runFor(minutes: number): void {
     for (let scrape = 0; scrape < minutes * scrapesAMinute; scrape += 1) {
       for (const { id, isUp } of this.#members.values()) if (isUp && scrape % scrapesAMinute === 0) this.read(id);
@@ -95,7 +97,7 @@ export class ScrapedCluster {
     }
   }
 
-  /** For the file of a test of promtool. */
+  /** The recorded series in promtool's test format. */
   get inputSeries(): readonly { readonly series: string; readonly values: string }[] {
     return [...this.#series].map(([series, values]) => ({ series, values: values.join(' ') }));
   }
@@ -107,14 +109,14 @@ export class ScrapedCluster {
   }
 
   #scrape(): void {
-    // The time of the log runs 10 % slower until the clocks have caught up.
+    // Log time runs 10% slower until the clocks have caught up.
     this.logAheadSeconds = Math.max(0, this.logAheadSeconds - scrapeSeconds / 10);
     for (const member of this.#members.values()) {
       this.#note('up', member.id, {}, Number(member.isUp));
       if (member.isUp) this.#noteMetrics(member);
     }
     this.#scrapes += 1;
-    // What a target has no more is stale with the next scrape.
+    // Series that a target no longer exports become stale.
     for (const values of this.#series.values()) if (values.length < this.#scrapes) values.push('stale');
   }
 

@@ -6,13 +6,14 @@ export interface Selector {
 const family = /((?:config_guardian|nodejs|process|service:config_guardian)_[\w:]+)(?:\{([^}]*)\})?/g;
 const matcher = /(\w+)\s*(=~|!~|!=|=)\s*"((?:[^"\\]|\\.)*)"/g;
 
-/** Each selector of nodes' series in a PromQL expression, as it stands there. */
+/** The source text of each node metric selector in a PromQL expression. */
 export const selectorTexts = (expression: string): readonly string[] =>
   [...expression.matchAll(family)].map(([text]) => text);
 
 /**
- * An alert's expression as it can be asked of healthy nodes: comparisons say 0 or 1 instead of leaving series out, and what
- * is looked for is what is absent or excluded. It has series when all its selectors have and their labels join.
+ * Rewrites an alert expression so that it returns data for healthy nodes: comparisons yield 0 or 1 instead of
+ * filtering, and `absent` and `unless` are inverted. The result is non-empty if all selectors match and their labels
+ * join.
  */
 export const withoutThresholds = (expression: string): string =>
   expression
@@ -22,7 +23,7 @@ export const withoutThresholds = (expression: string): string =>
     .replace(/ offset 2m\b/g, '')
     .replace(',component="replica"', '');
 
-/** The series of nodes that a PromQL expression asks for: every metric of theirs has one of few prefixes. */
+/** Parses the node metric selectors in a PromQL expression, recognizing them by their prefixes. */
 export function selectorsOf(expression: string): readonly Selector[] {
   return [...expression.matchAll(family)].map(([, metric = '', inBraces = '']) => ({
     metric,
@@ -34,7 +35,7 @@ export function selectorsOf(expression: string): readonly Selector[] {
   }));
 }
 
-/** What one text of `/metrics` has: each name a query may use, and the labels seen on it. */
+/** Parses `/metrics` output into a map from each queryable name to its labels. */
 export function exported(text: string): ReadonlyMap<string, ReadonlySet<string>> {
   const found = new Map<string, Set<string>>();
   for (const [, name = '', type] of text.matchAll(/^# TYPE (\S+) (\w+)$/gm))

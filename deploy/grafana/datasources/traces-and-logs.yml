@@ -6,7 +6,7 @@ datasources:
     access: proxy
     url: http://jaeger:16686
     jsonData:
-      # From a trace to what was logged while it was under way.
+      # Link from a trace to its log lines.
       tracesToLogsV2:
         datasourceUid: loki
         spanStartTimeShift: '-1m'
@@ -19,7 +19,7 @@ datasources:
     access: proxy
     url: http://loki:3100
     jsonData:
-      # From a line to its trace.
+      # Link from a log line to its trace.
       derivedFields:
         - name: trace
           matcherRegex: '"trace_id":"([0-9a-f]{32})"'

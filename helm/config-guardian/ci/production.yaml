@@ -19,10 +19,10 @@ ingress:
   enabled: true
   className: nginx
   host: config.example.com
-  # Metrics are scraped inside, and /docs would take passwords in clear letters.
+  # Keep /metrics private, and /docs too, because it does not mask passwords.
   paths: [/v1, /problems]
   tlsSecret: config-example-com
-  # A client that sends its credentials over plain HTTP shall hear of it, not be led on.
+  # Reject plain HTTP instead of redirecting, so that clients notice when they send credentials unencrypted.
   annotations: { nginx.ingress.kubernetes.io/ssl-redirect: 'false' }
 networkPolicy:
   enabled: true

@@ -1,4 +1,4 @@
-{{- /* What a node is told, of the dict that its pod is made of. */ -}}
+{{- /* The node's environment variables. Takes the same dict as the pod template. */ -}}
 {{- define "config-guardian.env" -}}
 {{- $pod := . -}}
 {{- with .root -}}
@@ -98,7 +98,7 @@
 {{- end -}}
 
 {{- define "config-guardian.postgres" -}}
-# Restarts always: starts before the node, and ends after it.
+# A native sidecar: starts before the node and stops after it.
 - name: postgres
   image: {{ .Values.database.sidecar.image }}
   restartPolicy: Always
@@ -144,7 +144,7 @@
 - name: tmp
   emptyDir: {}
 {{- if include "config-guardian.isShared" . }}
-# For what is gathered on its way, such as a backup.
+# Scratch space for temporary files, such as backups.
 - name: data
   emptyDir: {}
 {{- end }}
@@ -195,11 +195,11 @@
 {{- if eq .Values.database.mode "external" }}
 - name: database
   secret:
-    secretName: {{ required "database.external.existingSecret is needed" .Values.database.external.existingSecret }}
+    secretName: {{ required "database.external.existingSecret is required" .Values.database.external.existingSecret }}
     defaultMode: 0440
 {{- end }}
 {{- if .Values.secret.providerClass }}
-# As long as a pod mounts it the driver keeps the Secret of the other volumes.
+# The CSI driver syncs the Secret only while a pod mounts this volume.
 - name: secrets-store
   csi:
     driver: secrets-store.csi.k8s.io

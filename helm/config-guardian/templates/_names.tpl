@@ -13,7 +13,7 @@ app.kubernetes.io/name: config-guardian
 app.kubernetes.io/instance: {{ .Release.Name }}
 {{- end -}}
 
-{{- /* Of one kind of pods: a dict with root and component (member or replica). */ -}}
+{{- /* Selector labels. Takes a dict with root and component (member or replica). */ -}}
 {{- define "config-guardian.selectorOf" -}}
 {{ include "config-guardian.selector" .root }}
 app.kubernetes.io/component: {{ .component }}
@@ -45,7 +45,7 @@ annotations:
 {{- .Values.secret.existingSecret | default (include "config-guardian.fullname" .) -}}
 {{- end -}}
 
-{{- /* Not empty where all members share a database: they have no disks, and no connections with each other. */ -}}
+{{- /* Non-empty if all nodes share a database, and so have no volumes or peer connections. */ -}}
 {{- define "config-guardian.isShared" -}}
 {{- if eq .Values.database.mode "shared" }}yes{{ end -}}
 {{- end -}}
@@ -54,7 +54,7 @@ annotations:
 {{- if or .Values.jwtSecrets (eq .Values.database.mode "shared") }}yes{{ end -}}
 {{- end -}}
 
-{{- /* The name in DNS that the pods of the StatefulSet have theirs below. */ -}}
+{{- /* The DNS domain of the StatefulSet's pods. */ -}}
 {{- define "config-guardian.peerDomain" -}}
 {{- printf "%s-peers.%s.svc.%s" (include "config-guardian.fullname" .) .Release.Namespace .Values.clusterDomain -}}
 {{- end -}}

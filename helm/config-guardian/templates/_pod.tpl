@@ -1,4 +1,4 @@
-{{- /* A pod of one node, of a dict with root, component (member or replica) and resources. */ -}}
+{{- /* Pod template for a node. Takes a dict with root, component (member or replica) and resources. */ -}}
 {{- define "config-guardian.pod" -}}
 {{- $pod := . -}}
 {{- with .root -}}
@@ -55,11 +55,11 @@ containers:
     image: {{ include "config-guardian.image" . }}
     imagePullPolicy: {{ .Values.image.pullPolicy }}
     {{- if .Values.maintenance }}
-    # Disks and settings are there for the commands of an operator; the node does not run.
+    # Maintenance mode: mount the volumes and settings for operator commands, but do not start the node.
     command: [sh, -c]
     args: ['trap exit TERM; sleep infinity & wait']
     {{- else if and (eq $pod.component "member") (not (include "config-guardian.isShared" .)) }}
-    # The first members form the cluster; those that are added later, or come back without their disk under a new name, join it.
+    # The initial nodes form the cluster. Added and renamed nodes join it.
     command: [sh, -c]
     args:
       - |
@@ -112,7 +112,7 @@ containers:
     {{- end }}
     lifecycle:
       preStop:
-        # Clients are sent elsewhere first; the SIGTERM that follows hands leadership over and ends within 10 s.
+        # Wait until traffic has drained. The node then gets SIGTERM, and shuts down within 10 s.
         exec:
           command: [sleep, {{ .Values.drainSeconds | toString | quote }}]
     securityContext:

@@ -10,6 +10,6 @@ data:
   {{ $name }}: {{ $value | toString | quote }}
   {{- end }}
   {{- with .Values.members.renamed }}
-  # Here and not in the pods, so that a change restarts none: the one that cannot start reads it when it tries again.
+  # Kept out of the pod template so that a change restarts no pods. The failing pod reads it on its next attempt.
   RENAMED_MEMBERS: {{ range $pod, $nodeId := . }}{{ $pod }}={{ $nodeId }} {{ end }}
   {{- end }}

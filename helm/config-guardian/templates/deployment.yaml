@@ -11,7 +11,7 @@ spec:
   replicas: {{ .Values.members.count }}
   strategy:
     rollingUpdate:
-      # A new one is ready before an old one goes, unless it may need the machine of that one.
+      # Start the new pod first, except with hard anti-affinity, where it may need the old pod's machine.
       maxUnavailable: {{ if eq .Values.antiAffinity "hard" }}1{{ else }}0{{ end }}
       maxSurge: 1
   selector:

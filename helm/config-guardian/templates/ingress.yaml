@@ -21,7 +21,7 @@ spec:
         - {{ $.Values.ingress.host | quote }}
   {{- end }}
   rules:
-    - host: {{ required "ingress.host is needed" .Values.ingress.host | quote }}
+    - host: {{ required "ingress.host is required" .Values.ingress.host | quote }}
       http:
         paths:
           {{- range .Values.ingress.paths }}

@@ -13,7 +13,7 @@ spec:
   policyTypes: [Ingress]
   ingress:
     {{- if not (include "config-guardian.isShared" .) }}
-    # Members among each other.
+    # Peer traffic between nodes.
     - from:
         - podSelector:
             matchLabels:

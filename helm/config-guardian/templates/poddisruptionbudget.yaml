@@ -7,7 +7,7 @@ metadata:
   labels:
     {{- include "config-guardian.labels" . | nindent 4 }}
 spec:
-  # One at a time, whatever the size: the next may go when this one has caught up.
+  # Evict one pod at a time, regardless of the cluster size, so that each can catch up first.
   maxUnavailable: 1
   selector:
     matchLabels:

@@ -9,10 +9,10 @@ metadata:
     {{- include "config-guardian.labels" . | nindent 4 }}
     app.kubernetes.io/component: replica
 spec:
-  # How many is the business of the HorizontalPodAutoscaler.
+  # The HorizontalPodAutoscaler sets the replica count.
   serviceName: {{ include "config-guardian.fullname" . }}-peers
   podManagementPolicy: Parallel
-  # A node id belongs to one disk for ever: a replica that was scaled away comes back on its own.
+  # A node ID is tied to its disk, so a scaled-down replica must keep its volumes.
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
     whenScaled: Retain
@@ -43,7 +43,7 @@ spec:
   minReplicas: {{ .Values.replicas.min }}
   maxReplicas: {{ .Values.replicas.max }}
   metrics:
-    # Of the node alone: its PostgreSQL is idle when it is read from.
+    # Measure only the node container, because reads do not use PostgreSQL.
     - type: ContainerResource
       containerResource:
         name: cpu
@@ -53,14 +53,14 @@ spec:
           averageUtilization: {{ .Values.replicas.targetCpuPercent }}
   behavior:
     scaleUp:
-      # A new one copies the state first.
+      # Allow time for a new replica to copy the state.
       stabilizationWindowSeconds: 60
       policies:
         - type: Pods
           value: 2
           periodSeconds: 60
     scaleDown:
-      # Each that goes sends its watchers elsewhere.
+      # Scale down slowly, because each removal makes watchers reconnect.
       stabilizationWindowSeconds: 600
       policies:
         - type: Pods

@@ -10,7 +10,7 @@ metadata:
     {{- toYaml . | nindent 4 }}
     {{- end }}
 spec:
-  # The rules ask for the job config-guardian.
+  # The rules expect the job name config-guardian.
   jobLabel: app.kubernetes.io/name
   selector:
     matchLabels:
@@ -34,7 +34,7 @@ spec:
         {{- end }}
       {{- end }}
       relabelings:
-        # Members count for the majority and replicas do not: the alerts tell them apart by this.
+        # The alerts use this label to tell voters from read replicas.
         - sourceLabels: [__meta_kubernetes_pod_label_app_kubernetes_io_component]
           targetLabel: component
 {{- end }}

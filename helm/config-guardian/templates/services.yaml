@@ -30,7 +30,7 @@ metadata:
     app.kubernetes.io/component: peers
 spec:
   clusterIP: None
-  # Members find each other before any of them is ready, and Prometheus sees those that are not.
+  # Nodes must find each other before they are ready, and Prometheus must scrape unready nodes.
   publishNotReadyAddresses: true
   selector:
     {{- include "config-guardian.selector" . | nindent 4 }}

@@ -11,7 +11,7 @@ metadata:
 spec:
   replicas: {{ .Values.members.count }}
   serviceName: {{ include "config-guardian.fullname" . }}-peers
-  # A cluster forms when all its first members are there.
+  # The cluster forms only once all initial nodes are running.
   podManagementPolicy: Parallel
   selector:
     matchLabels:

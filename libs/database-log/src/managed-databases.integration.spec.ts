@@ -5,7 +5,7 @@ import type { TestDatabase } from '../../../test/support/postgres';
 import { queryOnce } from '../../../test/support/postgres-directory';
 import { prepareDatabaseLog } from './open-database-log';
 
-/** The statements of the guide, for a role and a database of this test. */
+/** Returns the guide's SQL statements, with the role and database renamed for this test. */
 function documented(name: string): readonly string[] {
   const guide = readFileSync(join(process.cwd(), 'docs', 'operate', 'topologies.md'), 'utf8');
   const [, block = ''] = /```sql\n([^`]+)```/.exec(guide) ?? [];
@@ -18,12 +18,12 @@ function documented(name: string): readonly string[] {
 const loggedInAs = (url: string, role: string, database: string): string =>
   url.replace(/\/\/[^@]*@([^/]*)\/[^?]*/, `//${role}:PASSWORD@$1/${database}`);
 
-describe('a PostgreSQL that somebody else runs', () => {
+describe('a managed PostgreSQL', () => {
   let database: TestDatabase;
   beforeAll(async () => (database = await createTestDatabase()));
   afterAll(() => database.drop());
 
-  it('gets its database by the guide from an administrator who is no superuser', async () => {
+  it('can be set up by a non-superuser with the documented statements', async () => {
     const { name, url } = database;
     const [admin, own] = [`${name}_admin`, `${name}_own`];
     await queryOnce(url, `CREATE ROLE ${admin} LOGIN CREATEROLE CREATEDB PASSWORD 'PASSWORD'`);
@@ -40,7 +40,7 @@ describe('a PostgreSQL that somebody else runs', () => {
     }
   });
 
-  it('is told what Amazon Aurora needs when it refuses as Aurora does', async () => {
+  it('names the required Aurora setting when wal_level is not logical', async () => {
     const { name, url } = database;
     await queryOnce(
       url,

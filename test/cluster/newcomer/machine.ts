@@ -7,7 +7,7 @@ import type { Lacking } from '../../support/lacking';
 import { withoutProc, withoutTools } from '../../support/lacking';
 import { isRoot } from '../../support/postgres-directory';
 
-/** The beginning of a command that runs as root. */
+/** The prefix that runs a command as root. */
 export const asRoot: readonly string[] = isRoot ? [] : ['sudo', '-n'];
 const accountsBegin = 'cgnew';
 
@@ -17,17 +17,17 @@ function mayBeRoot(): Lacking {
     execFileSync('sudo', ['-n', 'true'], { stdio: 'ignore' });
     return undefined;
   } catch {
-    return 'it makes accounts, for which the tests have to run as root or as somebody whose sudo asks for no password';
+    return 'it creates user accounts, which needs root or passwordless sudo';
   }
 }
 
-/** Why the tests cannot run here; undefined if they can. */
+/** The reason to skip these tests on this machine, or undefined if they can run. */
 export function withoutAccounts(): Lacking {
   const tools = ['bash', 'curl', 'openssl', 'setpriv', 'useradd', 'userdel', 'runuser'];
   return withoutTools(...tools) ?? withoutProc ?? mayBeRoot();
 }
 
-/** Runs a script as root. `input` is its standard input. Returns its output, or throws an error that contains it. */
+/** Runs a script as root and returns its stdout. On failure, throws an error that includes the output. */
 export async function root(script: string, { cwd = '/', input = '' } = {}): Promise<string> {
   const [program = 'bash', ...given] = [...asRoot, 'bash', '-euo', 'pipefail', '-c', script];
   const child = spawn(program, given, { cwd, stdio: 'pipe' });
@@ -37,19 +37,19 @@ export async function root(script: string, { cwd = '/', input = '' } = {}): Prom
   child.stderr.setEncoding('utf8').on('data', (text: string) => (complained += text));
   child.stdin.on('error', () => undefined).end(input);
   const [code] = (await once(child, 'close')) as [number | null];
-  if (code !== 0) throw new Error(`ended with ${code}: ${script}\n${printed}${complained}`);
+  if (code !== 0) throw new Error(`Script exited with ${code}: ${script}\n${printed}${complained}`);
   return printed;
 }
 
-/** One machine in place of several servers: each has an account, an address, and a folder as its file system. */
+/** Simulates several servers on one machine. Each gets its own account, address and root directory. */
 export class Machine {
   readonly directory = mkdtempSync(join(tmpdir(), 'config-guardian-newcomer-'));
-  /** Addresses in 127.0.0.0/8, so that every server can use the ports in the documents. */
+  /** Each server has its own loopback address, so all can use the documented ports. */
   readonly network = `127.${100 + (process.pid % 100)}.${1 + (Math.floor(process.pid / 100) % 250)}.`;
-  /** The home directory of the administrator. */
+  /** The operator's home directory. */
   readonly home = join(this.directory, 'home');
   readonly node = join(this.directory, 'bin', 'node');
-  /** The release as `npm install --global --prefix` installs it: the build and its packages. */
+  /** The release, laid out as `npm install --global --prefix` would install it. */
   readonly opt = join(this.directory, 'opt', 'config-guardian');
 
   constructor() {
@@ -73,7 +73,7 @@ export class Machine {
     return `${accountsBegin}${process.pid}-${n}`;
   }
 
-  /** Removes the accounts of this run, and of killed ones that could not do so themselves. */
+  /** Removes this run's accounts, and any that killed runs left behind. */
   async removeAccounts(): Promise<void> {
     const accounts = execFileSync('getent', ['passwd'], { encoding: 'utf8' })
       .split('\n')
@@ -101,13 +101,13 @@ export class Machine {
       .split('\n')
       .filter((path) => path.includes('/node_modules/'))
       .map((path) => path.slice(process.cwd().length + 1))
-      // Packages inside of another one are copied with it.
+      // Nested packages are copied with their parent.
       .filter((path) => path.lastIndexOf('node_modules/') === 0);
     return ['dist', 'deploy', 'package.json', ...new Set(packages)];
   }
 }
 
-/** Copies the files only if they are on another disk. */
+/** Hard-links the files, or copies them if they are on another file system. */
 function link(path: string, folder: string): void {
   try {
     execFileSync('cp', ['-al', path, folder], { stdio: 'ignore' });
@@ -116,13 +116,13 @@ function link(path: string, folder: string): void {
   }
 }
 
-/** The processes of an account of this run. */
+/** The IDs of an account's processes. */
 export async function processesOf(account: string): Promise<readonly number[]> {
   const listed = await root(`ps -o pid= -u ${account} || true`);
   return listed.split(/\s+/).filter(Boolean).map(Number);
 }
 
-/** Kills all processes of the account with SIGKILL, until there are none. */
+/** Sends SIGKILL to the account's processes until none remain. */
 export async function endProcessesOf(account: string): Promise<void> {
   for (let left = await processesOf(account); left.length > 0; left = await processesOf(account))
     await root(`kill -9 ${left.join(' ')} 2>/dev/null || true; sleep 0.1`);

@@ -11,7 +11,7 @@ import { OperatorShell } from './operator-shell';
 import { joining, Server } from './server';
 import { ShownSecrets } from './shown-secrets';
 
-/** The machines and the shell that a newcomer has at the beginning. */
+/** The servers and the operator's shell. */
 export class NewcomerCluster implements RotatedCluster<Server> {
   readonly machine = new Machine();
   readonly shell = new OperatorShell(this.machine.home, (commands) =>
@@ -25,15 +25,12 @@ export class NewcomerCluster implements RotatedCluster<Server> {
   nodes: readonly Server[] = [];
   readonly #all: Server[] = [];
 
-  /** Reads a file in the folder of the secrets. */
+  /** Reads a file from the secrets directory. */
   secret(name: string): string {
     return readFileSync(join(this.machine.home, 'config-guardian-secrets', name), 'utf8').trim();
   }
 
-  /**
-   * Reads the secrets in the folder. From now on the test looks for them where they must not be, and trusts
-   * certificates of this authority.
-   */
+  /** Registers the current secrets with the leak scanner, and trusts the API's CA. */
   know(): void {
     const shared = ['cluster-secret', 'admin-password', 'jwt-secrets', 'password-peppers', 'secrets-keys'];
     this.shown.know(...shared.map((name) => this.secret(name)));
@@ -41,7 +38,7 @@ export class NewcomerCluster implements RotatedCluster<Server> {
     trust(this.secret('api-ca.crt'));
   }
 
-  /** Returns an installed server, configured with the folder that was made for it. It is not running yet. */
+  /** Installs and configures server n, without starting it. */
   async server(n: number, members?: string): Promise<Server> {
     const server = new Server(this.machine, n);
     this.#all.push(server);
@@ -51,7 +48,7 @@ export class NewcomerCluster implements RotatedCluster<Server> {
     return server;
   }
 
-  /** Returns a server that will join the running ones. */
+  /** Installs server n, configured to join the existing cluster. */
   joined(n: number): Promise<Server> {
     return this.server(n, joining());
   }
@@ -62,13 +59,13 @@ export class NewcomerCluster implements RotatedCluster<Server> {
   }
 
   async caughtUp(nodes: readonly Server[]): Promise<void> {
-    await eventually(`${nodes.map(({ id }) => id).join()} hold the same`, async () => {
+    await eventually(`${nodes.map(({ id }) => id).join()} have the same state`, async () => {
       const statuses = (await Promise.all(nodes.map((node) => this.status(node)))).filter((one) => one !== undefined);
       return statuses.length === nodes.length && difference(statuses) === undefined;
     });
   }
 
-  /** The current authorities in the folder of the secrets. */
+  /** The CA that is currently in the secrets directory. */
   authority(use: 'api' | 'peer'): Authority {
     return {
       ca: `${this.secret(`${use}-ca.crt`)}\n`,
@@ -93,7 +90,7 @@ export class NewcomerCluster implements RotatedCluster<Server> {
     await this.machine.close();
   }
 
-  /** Uses the second line of each private key, because it is different in every key. */
+  /** Registers one line of each private key with the leak scanner. The second line is unique to the key. */
   #knowKeys(n: number): void {
     for (const use of ['api', 'peer']) this.shown.know(this.secret(`server-${n}/${use}.key`).split('\n')[2] ?? '');
   }

@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 
 const separator = '\x1e';
 
-/** The shell of the administrator: one bash for all commands, which ends if one of them fails. */
+/** The operator's shell: one long-lived bash that exits when a command fails. */
 export class OperatorShell {
   readonly #child: ChildProcess;
   #output = '';
@@ -11,7 +11,7 @@ export class OperatorShell {
 
   constructor(
     cwd: string,
-    /** Replaces the addresses and paths of the documents. */
+    /** Rewrites the manual's addresses and paths for this test. */
     private readonly placed: (commands: string) => string,
   ) {
     const { PATH, HOME } = process.env;
@@ -26,7 +26,7 @@ export class OperatorShell {
     child.stdin.write('set -euo pipefail\n');
   }
 
-  /** Runs the commands, and returns what they print on either stream. */
+  /** Runs the commands, and returns their combined stdout and stderr. */
   async run(commands: string): Promise<string> {
     this.#output = '';
     this.#child.stdin?.write(`${this.placed(commands)}\nprintf '${separator}'\n`);

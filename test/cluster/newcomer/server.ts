@@ -12,12 +12,12 @@ import { serviceOf, startScript, variablesIn } from './service';
 
 const installation = 'docs/operate/install.md';
 
-/** One server of the documents: its account, its address, its files, and the service that runs on it. */
+/** A simulated server with its own account, address, files and service. */
 export class Server {
   readonly id: string;
   readonly url: string;
   readonly account: string;
-  /** The folder that replaces the root of its file system. */
+  /** The directory that stands in for the server's root file system. */
   readonly files: string;
   readonly logFile: string;
   readonly #pidFile: string;
@@ -41,7 +41,7 @@ export class Server {
     return this.#child !== undefined && this.#child.exitCode === null && this.#child.signalCode === null;
   }
 
-  /** The path of a server, on which every account finds `node`. */
+  /** A PATH on which every account can find `node`. */
   get #path(): string {
     return `${dirname(this.machine.node)}:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin`;
   }
@@ -50,7 +50,7 @@ export class Server {
     return existsSync(this.logFile) ? readFileSync(this.logFile, 'utf8') : '';
   }
 
-  /** Replaces paths, account and addresses in the commands by those of this test. */
+  /** Rewrites the paths, account and addresses in the commands for this server. */
   placed(commands: string): string {
     return commands
       .replaceAll(/(?<![\w.])\/(?:etc|var\/lib)\/config-guardian|\/etc\/systemd\/system|\/run\/credentials/g, (path) =>
@@ -61,7 +61,7 @@ export class Server {
       .replaceAll('10.0.0.', this.machine.network);
   }
 
-  /** Runs the commands as root on this server, without those for npm and systemd. */
+  /** Runs the commands as root on this server, skipping npm and systemctl lines. */
   run(commands: string): Promise<string> {
     const own = this.placed(commands)
       .split('\n')
@@ -73,7 +73,7 @@ export class Server {
     await this.run(commandsIn(installation, 'useradd --system'));
   }
 
-  /** Configures the server with the folder that was made for it. `members` is set if it does not form the cluster. */
+  /** Configures the server from its `server-N` directory. `members` replaces the documented MEMBERS line. */
   async configure(members?: string): Promise<void> {
     const folder = `server-${this.number}`;
     const there = join(this.files, 'root', folder);
@@ -84,7 +84,7 @@ export class Server {
     await this.run(members === undefined ? commands : commands.replace(/^MEMBERS=.*\n/m, members));
   }
 
-  /** Starts it, and waits until it is ready. */
+  /** Starts the service, and waits until it is ready. */
   async start(): Promise<void> {
     await this.launch();
     await this.untilReady();
@@ -122,7 +122,7 @@ export class Server {
     await ended;
   }
 
-  /** Loses the server with its disk: kills all processes, and removes its files and its account. */
+  /** Simulates losing the server and its disk: kills its processes, and deletes its files and account. */
   async lose(): Promise<void> {
     await endProcessesOf(this.account);
     await root(`rm -rf ${this.files} && userdel ${this.account}`);
@@ -132,7 +132,7 @@ export class Server {
     return Number(readFileSync(this.#pidFile, 'utf8'));
   }
 
-  /** Replaces a file of the service as the documents say, by renaming a new one. */
+  /** Replaces a file in /etc/config-guardian by renaming a new one over it, as the manual recommends. */
   async put(name: string, text: string): Promise<void> {
     const path = join(this.files, 'etc', 'config-guardian', name);
     await root(
@@ -142,5 +142,5 @@ export class Server {
   }
 }
 
-/** The setting in the document for a server that joins later. */
+/** The documented MEMBERS line for a server that joins an existing cluster. */
 export const joining = (): string => instead(commandsIn(installation, 'MEMBERS=CLUSTER_JOIN='), {});

@@ -1,6 +1,6 @@
 /**
- * A systemd unit with its drop-ins, as far as the documents use them. There is no systemd on the machines of these
- * tests, so they start it themselves.
+ * The parts of a systemd unit and its drop-ins that the manual uses. Test machines have no systemd, so the tests start
+ * the service themselves.
  */
 export interface Service {
   readonly account: string;
@@ -10,7 +10,7 @@ export interface Service {
   readonly umask: string;
   readonly environmentFile: string;
   readonly environment: Readonly<Record<string, string>>;
-  /** The name and source of each credential, which is copied for the account at each start. */
+  /** The name and source path of each credential. They are copied for the account at each start. */
   readonly credentials: readonly (readonly [string, string])[];
   readonly credentialsDirectory: string;
   readonly command: string;
@@ -19,7 +19,7 @@ export interface Service {
 const unit = 'config-guardian.service';
 const credentials = `/run/credentials/${unit}`;
 
-/** `place` replaces the paths and accounts in the texts by those of this machine. */
+/** Parses unit files. `localize` rewrites their paths and accounts for this machine. */
 export function serviceOf(texts: readonly string[], place: (text: string) => string): Service {
   const settings = new Map<string, string[]>();
   for (const text of texts)
@@ -44,7 +44,7 @@ export function serviceOf(texts: readonly string[], place: (text: string) => str
   };
 }
 
-/** Reads the variables from lines of NAME=value. */
+/** Parses NAME=value lines. */
 export function variablesIn(lines: readonly string[]): Readonly<Record<string, string>> {
   return Object.fromEntries(
     lines.filter((line) => /^\w+=/.test(line)).map((line) => line.split(/=(.*)/s, 2) as [string, string]),
@@ -53,10 +53,7 @@ export function variablesIn(lines: readonly string[]): Readonly<Record<string, s
 
 const quoted = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
 
-/**
- * Prepares the start of the service as root, like systemd, writes the process id to a file, and then becomes the
- * service.
- */
+/** Builds a root script that prepares the service as systemd would, writes a PID file, and execs the service. */
 export function startScript(service: Service, own: Readonly<Record<string, string>>, pidFile: string): string {
   const { account, stateDirectory, credentials, credentialsDirectory: handed } = service;
   const owner = `-o ${account} -g ${account}`;

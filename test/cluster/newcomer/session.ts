@@ -9,10 +9,10 @@ const backups = 'docs/operate/backup.md';
 const cluster = 'docs/operate/cluster.md';
 const guide = 'docs/clients/http-tutorial.md';
 
-/** Sends one command of the shell to server n. */
+/** A prefix that points one shell command at server n. */
 const at = (n: number): string => `URL=https://10.0.0.${n}:8443`;
 
-/** The commands of the newcomer, in the order of the documents. */
+/** Runs the manual's commands in the operator's shell. */
 export class Session {
   constructor(private readonly servers: NewcomerCluster) {}
 
@@ -35,7 +35,7 @@ export class Session {
     this.servers.shown.know(this.servers.secret('token').replace('Authorization: Bearer ', ''));
   }
 
-  /** Runs the first session at server 1, beginning with its project. */
+  /** Runs the HTTP tutorial against server 1, starting with the project. */
   async firstSession(): Promise<void> {
     const beginnings = ['CREATED=', 'SCHEMA=', 'api /v1/projects/$PROJECT/configs -d \'{"key": "checkout"'];
     for (const beginning of beginnings) {
@@ -50,7 +50,7 @@ export class Session {
     return this.type(commandsIn('docs/operate/install.md', 'api-key'));
   }
 
-  /** Returns the port in the config at server n, after changing it if `changed` is given. */
+  /** Returns the config's port on server n, after setting it to `changed` if given. */
   async port(n: number, changed?: number): Promise<number> {
     const config = `${at(n)} api /v1/projects/$PROJECT/configs/checkout`;
     if (changed !== undefined)
@@ -61,7 +61,7 @@ export class Session {
     return content.port;
   }
 
-  /** All revisions of the config at server n. */
+  /** All versions of the config on server n. */
   async history(n: number): Promise<unknown> {
     return JSON.parse(await this.type(`${at(n)} api /v1/projects/$PROJECT/configs/checkout/revisions`));
   }
@@ -81,13 +81,13 @@ export class Session {
     return this.type(instead(commandsIn(cluster, 'cluster/members/node-4 -X DELETE'), { 'node-4': id }));
   }
 
-  /** The lines of this metric at server n; none if it does not answer. */
+  /** This metric's lines on server n, or none if the server is down. */
   async metric(n: number, name: string): Promise<readonly string[]> {
     const metrics = await this.type(`curl -s --cacert api-ca.crt https://10.0.0.${n}:8443/metrics || true`);
     return metrics.split('\n').filter((line) => line.startsWith(name));
   }
 
-  /** Stores a secret in the folder of the secrets, for servers that come later. */
+  /** Saves a secret in the secrets directory, for servers that are added later. */
   async keep(name: string, secret: string): Promise<void> {
     await this.type(`cat > ${name} <<'END'\n${secret}\nEND`);
   }
@@ -105,7 +105,7 @@ export class Session {
     return this.type(commandsIn('docs/security/rotation.md', 'authority api && authority peer'));
   }
 
-  /** Makes a backup, and returns the state hash that the command prints. */
+  /** Takes a backup, and returns the state hash that the command prints. */
   async backUp(): Promise<string> {
     return hashIn(await this.type(commandsIn(backups, 'NODE_EXTRA_CA_CERTS=')));
   }
@@ -119,11 +119,8 @@ export class Session {
     return hashIn(printed);
   }
 
-  /**
-   * Recovers a server whose majority is lost. Returns what the command prints first as a dry run, and then when it
-   * changes the node.
-   */
-  async recover(server: Server): Promise<readonly [looked: string, done: string]> {
+  /** Recovers a lost quorum on this server. Returns the output of the dry run and of the real run. */
+  async recover(server: Server): Promise<readonly [dryRun: string, recovery: string]> {
     await server.stop();
     const commands = commandsIn(backups, 'recover() (');
     return [await server.run(commands), await server.run(commands.replace(/^recover$/m, 'recover --yes'))];

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { everyProcess, root } from './machine';
 
-/** Looks for secrets where they must not be: in command lines, in environments, and in files that others may read. */
+/** Scans command lines, process environments and files readable by other users for leaked secrets. */
 export class ShownSecrets {
   readonly #secrets = new Set<string>();
   readonly #found = new Set<string>();
@@ -15,14 +15,14 @@ export class ShownSecrets {
   /** Adds secrets to look for. */
   know(...secrets: readonly string[]): void {
     for (const secret of secrets.map((text) => text.trim())) {
-      if (secret.length < 16) throw new Error('that is too short to be looked for');
+      if (secret.length < 16) throw new Error('The secret is too short to search for');
       this.#secrets.add(secret);
     }
   }
 
   /**
-   * Returns the command lines that have contained a secret, and the files and environments of these processes that
-   * contain one now.
+   * Returns every command line that has contained a secret so far, and the files and process environments that contain
+   * one now.
    */
   async found(folders: readonly string[], processIds: readonly number[]): Promise<readonly string[]> {
     const environments = processIds.map((id) => `/proc/${id}/environ`);
@@ -53,6 +53,6 @@ function commandLine(id: string): string {
   try {
     return readFileSync(`/proc/${id}/cmdline`, 'utf8').replaceAll('\0', ' ');
   } catch {
-    return ''; // it has ended
+    return ''; // The process has exited.
   }
 }

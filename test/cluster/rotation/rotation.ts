@@ -24,7 +24,7 @@ export interface Authority {
   issue(host: string): Certificate | Promise<Certificate>;
 }
 
-/** A node that reads all secrets from files, whoever started it. */
+/** A node that reads all its secrets from files. */
 export interface RotatedNode {
   readonly id: string;
   readonly url: string;
@@ -40,19 +40,19 @@ export interface RotatedCluster<Node extends RotatedNode> {
   caughtUp(nodes: readonly Node[]): Promise<void>;
 }
 
-/** Replaces the files of a node. */
+/** Replaces a node's secret files. */
 export interface GivenFiles {
   put(nodeId: string, name: string, text: string): unknown;
 }
 
-/** The old and the new secret of each kind. Those of access tokens and passwords have the form `kid:secret`. */
+/** The old and new value of each secret. JWT secrets and peppers have the form `kid:secret`. */
 export interface SharedSecrets {
   readonly tokens: readonly [string, string];
   readonly cluster: readonly [string, string];
   readonly peppers: readonly [string, string];
 }
 
-/** Returns the unchanged SQL of the guide, with this password. */
+/** Returns the guide's SQL statement that starts with this prefix, with the password filled in. */
 function documented(beginning: string, password = ''): string {
   const found = [...guide.matchAll(/`([^`]+)`/g)].map(([, code = '']) => code.replace(/\s+/g, ' '));
   const sql = found.find((code) => code.startsWith(beginning));
@@ -60,7 +60,7 @@ function documented(beginning: string, password = ''): string {
   return sql.replace("'...'", `'${password}'`);
 }
 
-/** Carries out the steps of the guide while clients work, on a cluster that reads all secrets from files. */
+/** Follows the rotation guide while clients keep sending requests. */
 export class Rotation<Node extends RotatedNode> {
   constructor(
     private readonly cluster: RotatedCluster<Node>,
@@ -72,7 +72,7 @@ export class Rotation<Node extends RotatedNode> {
     for (const { id } of this.cluster.nodes) await this.files.put(id, name, text);
   }
 
-  /** Restarts one node after the other, and calls `after` for each. */
+  /** Restarts the nodes one by one, and calls `after` after each restart. */
   async rolling(after: () => Promise<unknown> = () => Promise.resolve()): Promise<void> {
     for (const node of this.cluster.nodes) {
       await this.restart(node);
@@ -87,14 +87,12 @@ export class Rotation<Node extends RotatedNode> {
     await this.cluster.caughtUp(this.cluster.nodes);
   }
 
-  /** Waits until every client has got another answer. */
+  /** Waits until every client has received another response. */
   async go(): Promise<void> {
     await Promise.all(this.clients.map((client) => client.next()));
   }
 
-  /**
-   * Replaces the secrets that all nodes share, which all have the same steps. Old peppers stay while a hash uses them.
-   */
+  /** Rotates the shared secrets together. The old pepper stays, because password hashes still use it. */
   async sharedSecrets({ tokens, cluster, peppers }: SharedSecrets): Promise<void> {
     const { admin } = this.cluster;
     const first = await admin.newTokens();
@@ -104,12 +102,12 @@ export class Rotation<Node extends RotatedNode> {
       await this.put('password-peppers', (order.length > 1 ? order : ([1, 0] as const)).map((n) => peppers[n]).join());
     };
     await give([0, 1]);
-    // Every node must accept the tokens of all others: the writers use each token at all nodes.
+    // Every node must accept every other node's tokens, because the writers send each token to all nodes.
     await this.rolling(() => admin.logIn());
     await give([1, 0]);
     await this.rolling(() => admin.logIn());
     for (const node of this.cluster.nodes) expect(await this.#isGood(node, first.accessToken)).toBe(true);
-    // This token has not expired, so it proves that the old secret is refused after the last step.
+    // The first token has not expired, so its rejection proves that the old secret is gone.
     await admin.logIn();
     await give([1]);
     await this.rolling();
@@ -118,7 +116,7 @@ export class Rotation<Node extends RotatedNode> {
     for (const node of this.cluster.nodes) expect(await this.#isGood(node, String(renewed['accessToken']))).toBe(true);
   }
 
-  /** Changes to a second role. The next rotation changes back to the first one. */
+  /** Switches to a second database role, and back to the first. */
   async databaseRole(node: Node, database: PasswordPostgres, old: string): Promise<void> {
     const [ofB, newA] = [aSecret(), aSecret()];
     await database.administer(documented('CREATE ROLE cg_b', ofB));
@@ -144,7 +142,7 @@ export class Rotation<Node extends RotatedNode> {
     expect(await connects(database.url('cg_a', old))).toBe(false);
   }
 
-  /** Replaces the certificates of the API by new ones of the same authority. */
+  /** Issues new API certificates from the same CA. */
   async renewApiCertificates(authority: Authority): Promise<void> {
     for (const node of this.cluster.nodes) await this.#apiShows(node, authority);
   }
@@ -168,11 +166,11 @@ export class Rotation<Node extends RotatedNode> {
     await this.#taken(() => this.put('peer-ca.crt', fresh.ca));
   }
 
-  /** Installs a new certificate of this authority, and waits until new connections receive it. */
+  /** Installs a new certificate from this CA, and waits until the node serves it. */
   async #apiShows(node: Node, authority: Authority): Promise<void> {
     const cert = await this.#putPair(node, 'api', authority);
     const wanted = new X509Certificate(cert).fingerprint256;
-    await eventually(`${node.id} shows its new certificate`, async () => (await shown(node)) === wanted);
+    await eventually(`${node.id} serves its new certificate`, async () => (await shown(node)) === wanted);
     await this.go();
   }
 
@@ -183,14 +181,14 @@ export class Rotation<Node extends RotatedNode> {
     return cert;
   }
 
-  /** Changes the files, and waits until every node has logged that it uses them. */
+  /** Changes the files, and waits until every node has logged the reload. */
   async #taken(give: () => Promise<void>): Promise<void> {
     const line = 'RAFT_TLS_CERT: a new certificate is used';
     const count = ({ log }: Node): number => log.split(line).length;
     const before = this.cluster.nodes.map((node) => ({ node, lines: count(node) }));
     await give();
     for (const { node, lines } of before)
-      await eventually(`${node.id} uses what it was given`, () => count(node) > lines);
+      await eventually(`${node.id} reloads its certificate`, () => count(node) > lines);
     await this.go();
   }
 
@@ -218,7 +216,7 @@ const connects = (url: string): Promise<boolean> =>
     () => false,
   );
 
-/** The fingerprint of the certificate that a new connection receives. */
+/** The fingerprint of the certificate that the node serves to a new connection. */
 function shown({ url }: RotatedNode): Promise<string> {
   const { hostname: host, port } = new URL(url);
   return new Promise((resolve, reject) => {

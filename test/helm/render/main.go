@@ -1,6 +1,6 @@
-// Renders a chart as Helm does, for machines without Helm: text/template with sprig, and of Helm's own functions
-// those that the chart uses. Reads {values, release, chart, templates, files} as JSON, so that numbers are what they
-// are in Helm, and writes {path: text}.
+// Renders a chart on machines without Helm, using text/template, sprig and the Helm functions that the chart needs.
+// Reads {values, release, chart, templates, files} as JSON, so that numbers have the same types as in Helm, and
+// writes {path: text}.
 package main
 
 import (
@@ -45,7 +45,7 @@ func required(message string, value interface{}) (interface{}, error) {
 func render(given input) (map[string]string, error) {
 	all := template.New("chart").Option("missingkey=zero")
 	functions := sprig.TxtFuncMap()
-	// Helm has taken these out.
+	// Helm removes these functions too.
 	delete(functions, "env")
 	delete(functions, "expandenv")
 	functions["toYaml"] = toYaml

@@ -11,17 +11,17 @@ const isBelow = (child: unknown, parent: unknown): boolean =>
   typeof child === 'function' && typeof parent === 'function' && child.prototype instanceof parent;
 
 describe('the database document', () => {
-  it('says what the entities say: otherwise run npm run docs:database', async () => {
+  it('is up to date (regenerate with npm run docs:database)', async () => {
     expect(await databaseDocument([entityFiles])).toBe(readFileSync(committed, 'utf8'));
   });
 
-  it('names every table and every column that a decorator declares', async () => {
+  it('lists every declared table and column', async () => {
     const document = await databaseDocument([entityFiles]);
     const { tables, columns } = getMetadataArgsStorage();
     expect(tables.length).toBeGreaterThan(10);
     for (const { name } of tables) expect(document).toContain(`\n| \`${name}\``);
     const [, , described = ''] = document.split('\n## ');
-    // Other tests, which may have run before in this process, declare columns of classes that are no table.
+    // Earlier tests in this process may have declared columns on classes that are not tables.
     const isOfTable = (declaring: unknown) =>
       tables.some(({ target }) => target === declaring || isBelow(target, declaring));
     for (const { options, propertyName } of columns.filter(({ target }) => isOfTable(target)))

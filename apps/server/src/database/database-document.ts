@@ -6,19 +6,19 @@ import { dataSourceOptions } from './data-source';
 
 const introduction = `# The database
 
-<!-- Generated from the entities by \`npm run docs:database\`; a test fails when it drifts from them. Change the entities and
+<!-- Generated from the entities by \`npm run docs:database\`; a test fails if it is out of date. Change the entities and
 write a migration, never this file. -->
 
-Each node has a PostgreSQL database of its own with these tables. The state machine decides every value: no column has a
+Each node has its own PostgreSQL database with these tables. The state machine decides every value: no column has a
 default, a sequence or a trigger. Unique and foreign keys are checked at the end of a transaction, because one transaction
-writes what many commands did. The table \`migrations\` is TypeORM's record of the migrations that were run.
+writes the results of many commands. The table \`migrations\` is TypeORM's record of the migrations that were run.
 
-With \`CONSENSUS=database\`, all replicas share these tables. Their log is in tables beside them, whose names begin with \`log_\`
+With \`CONSENSUS=database\`, all replicas share these tables. Their log is stored in additional tables with the prefix \`log_\`
 ([design](../../libs/database-log/DESIGN.md)).
 
 ## Queries
 
-With a PostgreSQL of your own, \`psql\` can read all of this. Never write to the tables.
+If you run your own PostgreSQL, you can query it with \`psql\`. Never write to the tables.
 
 Who changed a config:
 
@@ -28,7 +28,7 @@ FROM config_revisions r JOIN projects p ON p.id = r.project_id LEFT JOIN users u
 WHERE p.name = 'shop' AND r.key = 'checkout' ORDER BY r.version DESC;
 \`\`\`
 
-Whose history takes the most room:
+The projects with the largest history:
 
 \`\`\`sql
 SELECT p.name, count(*) AS versions, pg_size_pretty(sum(octet_length(r.content))) AS size
@@ -36,7 +36,7 @@ FROM config_revisions r JOIN projects p ON p.id = r.project_id
 GROUP BY p.name ORDER BY sum(octet_length(r.content)) DESC LIMIT 10;
 \`\`\`
 
-What one person did since yesterday:
+One user's actions in the last day:
 
 \`\`\`sql
 SELECT a.at, a.summary, a.outcome, a.request_id
@@ -47,11 +47,11 @@ WHERE u.email = 'ada@example.com' AND a.at > now() - interval '1 day' ORDER BY a
 
 const keysIntroduction = `## Keys and indexes
 
-Beside the primary keys. Names follow the columns: \`roles_user_fk\`, \`users_email_unique\`, \`roles_by_user\`. A row is deleted together
-with the one that it refers to. A row that is kept cannot be deleted while another refers to it.
+Primary keys are not repeated here. Constraints are named after their columns: \`roles_user_fk\`, \`users_email_unique\`, \`roles_by_user\`.
+Foreign keys cascade on delete, unless they are marked "no cascade".
 `;
 
-/** The tables of these entities (classes or file patterns) as Markdown. Needs no database. */
+/** Renders the entities (classes or file patterns) as Markdown, without connecting to a database. */
 export async function databaseDocument(entities: readonly (string | (new () => object))[]): Promise<string> {
   const unconnected = { url: 'postgres://nowhere/none', poolMax: 1, connectTimeoutMs: 1, statementTimeoutMs: 1 };
   const dataSource = new DataSource({ ...dataSourceOptions(unconnected, entities), migrations: [] });
@@ -60,13 +60,13 @@ export async function databaseDocument(entities: readonly (string | (new () => o
   const tables = [...dataSource.entityMetadatas].sort((a, b) => (a.tableName < b.tableName ? -1 : 1));
   return [
     introduction,
-    '## Tables\n\nThe columns of the primary key come first, in bold.\n',
-    `${grid(['Table', 'What a row is', 'Columns'], tables.map(tableRow))}\n`,
-    '## Columns\n\nNot null unless it says so. Those whose names say enough come last.\n',
+    '## Tables\n\nPrimary key columns come first, in bold.\n',
+    `${grid(['Table', 'Each row is', 'Columns'], tables.map(tableRow))}\n`,
+    '## Columns\n\nColumns are NOT NULL unless marked "or null". Self-explanatory columns come last.\n',
     `${grid(['Column', 'Type', 'Meaning'], columnRows(tables, dataSource))}\n`,
     keysIntroduction,
     `${grid(
-      ['Table', 'Refers to', 'Unique', 'Indexes'],
+      ['Table', 'Foreign keys', 'Unique', 'Indexes'],
       tables.map(keyRow).filter(([, ...keys]) => keys.join('') !== ''),
     )}\n`,
   ].join('\n');
@@ -85,7 +85,7 @@ interface Column {
   readonly meaning: string;
 }
 
-/** One row for each name. Names without a comment share one row for each type. */
+/** One row per column name. Columns without a comment are grouped into one row per type. */
 function columnRows(tables: readonly EntityMetadata[], dataSource: DataSource): readonly (readonly string[])[] {
   const columns = tables.flatMap((table) =>
     table.columns.map((column): Column => ({
@@ -105,7 +105,7 @@ function columnRows(tables: readonly EntityMetadata[], dataSource: DataSource): 
   return [...rows.filter(([, , meaning]) => meaning !== ''), ...others];
 }
 
-/** The type that most of them have, and where it is another one. */
+/** The most common type of these same-named columns, followed by the exceptions. */
 function typesOf(columns: readonly Column[]): string {
   return [...groupBy(columns, ({ type }) => type)]
     .sort((a, b) => b.length - a.length)
@@ -113,7 +113,7 @@ function typesOf(columns: readonly Column[]): string {
     .join('; ');
 }
 
-/** A column without a comment takes that of its namesakes, if they have only one. */
+/** A column without a comment inherits it from same-named columns, if those agree on one comment and type. */
 function meaningsOf(columns: readonly Column[]): string {
   const explained = groupBy(
     columns.filter(({ meaning }) => meaning !== ''),
@@ -144,7 +144,7 @@ function keyRow(table: EntityMetadata): readonly string[] {
     joinSorted(table.uniques.map(({ columns }) => names(columns))),
     joinSorted(
       table.indices.map(({ columns, synchronize, where }) => {
-        if (!synchronize) return `${names(columns)} (of a kind that only its migration can say)`;
+        if (!synchronize) return `${names(columns)} (custom index, defined in its migration)`;
         return `${names(columns)}${where ? ` (where ${where})` : ''}`;
       }),
     ),
@@ -159,13 +159,13 @@ function columnType(dataSource: DataSource, column: ColumnMetadata): string {
 
 function foreignKey({ columns, referencedEntityMetadata, onDelete }: ForeignKeyMetadata): string {
   const target = code(referencedEntityMetadata.tableName);
-  return onDelete === 'CASCADE' ? `${target} (${names(columns)})` : `${target} (${names(columns)}), kept`;
+  return onDelete === 'CASCADE' ? `${target} (${names(columns)})` : `${target} (${names(columns)}), no cascade`;
 }
 
 const code = (text: string): string => `\`${text}\``;
 const names = (columns: readonly ColumnMetadata[]): string => columns.map((column) => column.databaseName).join(', ');
 
-/** A Markdown table with padded columns, as the formatter of this repository wants it. */
+/** Renders a Markdown table, padded the way the repository's formatter does it. */
 function grid(head: readonly string[], body: readonly (readonly string[])[]): string {
   const escaped = body.map((row) => row.map((cell) => cell.replaceAll('|', '\\|')));
   const widths = head.map((title, place) => Math.max(title.length, ...escaped.map((row) => (row[place] ?? '').length)));

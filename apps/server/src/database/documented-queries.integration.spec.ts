@@ -28,7 +28,7 @@ describe('the queries in docs/internals/database.md', () => {
   });
   afterAll(() => database.drop());
 
-  it('are some', () => expect(queries.length).toBeGreaterThan(2));
+  it('are found in the document', () => expect(queries.length).toBeGreaterThan(2));
 
   it.each(queries)('%s', async (query) => {
     expect(await queryOnce(database.url, query)).toHaveLength(1);

@@ -9,11 +9,11 @@ const textOf = (path: string): string => readFileSync(join(root, path), 'utf8');
 const all: readonly Setting<unknown>[] = Object.values(settings);
 
 describe('the configuration reference', () => {
-  it('says what the code says: otherwise run npm run docs:configuration', () => {
+  it('is up to date (regenerate with npm run docs:configuration)', () => {
     expect(configurationDocument()).toBe(textOf('docs/reference/configuration.md'));
   });
 
-  it('shows every variable in a section, once', () => {
+  it('lists every variable exactly once', () => {
     const shown = [...configurationDocument().matchAll(/^\| `([A-Z_\d]+)` /gm)].map(([, name]) => name);
     expect(shown.sort()).toEqual(all.map(({ name }) => name).sort());
   });
@@ -25,11 +25,11 @@ describe('.env.example', () => {
     value,
   }));
 
-  it('has one line for every variable, and no other', () => {
+  it('has exactly one line for each variable', () => {
     expect(lines.map(({ name }) => name).sort()).toEqual(all.map(({ name }) => name).sort());
   });
 
-  it.each(lines)('$name: shows the default, or a value that is accepted', ({ name, value }) => {
+  it.each(lines)('$name shows its default or a valid example', ({ name, value }) => {
     const setting = all.find((one) => one.name === name);
     expect(setting?.parse(value)).toBeDefined();
     if (setting?.fallback != null) expect(value).toBe(setting.fallback);
