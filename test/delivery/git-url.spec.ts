@@ -14,8 +14,8 @@ describeUnless(withoutTools('bash', 'curl', 'git', 'npm'), 'the package, install
     installed.remove();
   });
 
-  it('is built by npm, and starts a node on which the first session prints what its page shows', async () => {
-    // A clone of what is committed here: npm needs one that is no worktree and not shallow.
+  it('is built by npm, and starts a node on which the HTTP tutorial works', async () => {
+    // Clone the committed state: npm cannot install from a worktree or a shallow clone.
     const repository = join(installed.folder, 'repository');
     execFileSync('git', ['clone', '--quiet', '--bare', root, repository]);
     await installed.type(`npm install git+file://${repository}`);

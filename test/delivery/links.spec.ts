@@ -10,7 +10,7 @@ const documents = [
   ),
 ];
 
-/** As GitHub makes them of headings. */
+/** Converts a heading to an anchor the way GitHub does. */
 const anchorOf = (heading: string): string =>
   heading
     .replace(/\[([^\]]*)\]\([^)]*\)/g, '$1')
@@ -23,8 +23,8 @@ const withoutCode = (text: string): string => text.replace(/^(```|~~~)[\s\S]*?^\
 const anchorsOf = (text: string): readonly string[] =>
   [...withoutCode(text).matchAll(/^#+ (.+)$/gm)].map(([, heading = '']) => anchorOf(heading));
 
-describe('the documents', () => {
-  it('link to what is there', () => {
+describe('the Markdown documents', () => {
+  it('have no broken links or anchors', () => {
     expect(documents.length).toBeGreaterThan(15);
     const broken = documents.flatMap((document) => {
       const text = withoutCode(readFileSync(document, 'utf8'));

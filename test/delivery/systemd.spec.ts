@@ -9,7 +9,7 @@ const analyze = (...asked: string[]) => spawnSync('systemd-analyze', asked, { en
 const missing = withoutTools('systemd-analyze');
 const dropIns = ['secrets.conf', 'shared-database.conf'];
 
-/** Of the settings that the unit uses; the youngest, LoadCredential and ProtectProc, came with 247. */
+/** Directives known to exist in systemd 249. The newest, LoadCredential and ProtectProc, were added in 247. */
 const in249: ReadonlySet<string> = new Set([
   ...['Description', 'Documentation', 'After', 'Wants', 'WantedBy', 'User', 'Group', 'WorkingDirectory', 'UMask'],
   ...['Environment', 'EnvironmentFile', 'LoadCredential', 'ExecStart', 'TimeoutStopSec', 'KillMode', 'Restart'],
@@ -20,14 +20,14 @@ const in249: ReadonlySet<string> = new Set([
   ...['SystemCallArchitectures', 'SystemCallFilter', 'UnsetEnvironment'],
 ]);
 
-/** What systemd says of a unit, but not that a program is elsewhere on this machine. */
+/** Returns systemd's warnings about a unit, except that its executable is not installed on this machine. */
 function complaintsOf(place: string): readonly string[] {
   const { status, stdout, stderr } = analyze('verify', place);
   expect([0, 1]).toContain(status);
   return `${stdout}${stderr}`.split('\n').filter((line) => line !== '' && !line.includes('is not executable'));
 }
 
-itUnless(missing, 'the unit for a service with the agent, in the guide, is one that systemd knows', () => {
+itUnless(missing, 'the unit in the agent guide passes systemd-analyze verify', () => {
   const guide = readFileSync(join('docs', 'clients', 'agent.md'), 'utf8');
   const [, text = ''] = /^```ini\n(.*?)^```/ms.exec(guide) ?? [];
   const place = join(mkdtempSync(join(tmpdir(), 'unit-')), 'shop.service');
@@ -38,9 +38,9 @@ itUnless(missing, 'the unit for a service with the agent, in the guide, is one t
   rmSync(dirname(place), { recursive: true });
 });
 
-describe('the unit of systemd', () => {
+describe('the systemd unit', () => {
   for (const dropIn of dropIns)
-    itUnless(missing, `is one that systemd knows, with the drop-in ${dropIn}`, () => {
+    itUnless(missing, `passes systemd-analyze verify with the drop-in ${dropIn}`, () => {
       const place = join(mkdtempSync(join(tmpdir(), 'unit-')), 'config-guardian.service');
       mkdirSync(`${place}.d`);
       copyFileSync(unit, place);
@@ -49,7 +49,7 @@ describe('the unit of systemd', () => {
       rmSync(dirname(place), { recursive: true });
     });
 
-  it('gives a replica that shares a database what it needs, and no secret of a cluster, which it would refuse', () => {
+  it('gives a shared-database replica its settings but no cluster secret, which it would reject', () => {
     const settings = (name: string): readonly (readonly [string, string])[] =>
       [...readFileSync(join('deploy', 'systemd', name), 'utf8').matchAll(/^(\w+)=(.*)$/gm)].map(
         ([, key = '', value = '']) => [key, value],
@@ -60,14 +60,14 @@ describe('the unit of systemd', () => {
         for (const pair of value.split(' '))
           given.set(pair.slice(0, pair.indexOf('=')), pair.slice(pair.indexOf('=') + 1));
     }
-    // It is taken away from all that was given, wherever it stands.
+    // UnsetEnvironment applies to all assignments, regardless of order.
     for (const [key, value] of settings('shared-database.conf')) if (key === 'UnsetEnvironment') given.delete(value);
     const files = ['ADMIN_PASSWORD_FILE', 'DATABASE_URL_FILE', 'JWT_SECRETS_FILE', 'SECRETS_KEYS_FILE'];
     expect([...given.keys()].sort()).toEqual([...files, 'CONSENSUS', 'DATA_DIR', 'NODE_ENV'].sort());
     const credentials = settings('shared-database.conf').flatMap(([key, value]) =>
       key === 'LoadCredential' ? value : [],
     );
-    // The first, which is empty, takes away those of the unit.
+    // The empty first entry resets the credentials of the main unit.
     expect(credentials[0]).toBe('');
     for (const file of files) {
       const name = given.get(file)?.replace('%t/credentials/%n/', '') ?? '';
@@ -75,25 +75,25 @@ describe('the unit of systemd', () => {
     }
   });
 
-  itUnless(missing, 'may do little besides its work', () => {
+  itUnless(missing, 'has a security exposure level below 2', () => {
     const { stdout } = analyze('security', '--offline=true', unit);
     expect(Number(/Overall exposure level .*: ([\d.]+)/.exec(stdout)?.[1])).toBeLessThan(2);
   });
 
-  it('uses nothing newer than systemd 249, which Ubuntu 22.04 has', () => {
+  it('uses nothing newer than systemd 249, as shipped with Ubuntu 22.04', () => {
     const files = [unit, ...dropIns.map((name) => join('deploy', 'systemd', name))].map((path) =>
       readFileSync(path, 'utf8'),
     );
     const settings = files.flatMap((text) => [...text.matchAll(/^(\w+)=(.*)$/gm)]);
     expect(settings.length).toBeGreaterThan(30);
-    // A setting that is not here: look up in systemd.exec(5) since when there is one, and add it.
+    // If this fails, check in systemd.exec(5) which version added the directive, and add it to the list.
     expect(settings.map(([, name = '']) => name).filter((name) => !in249.has(name))).toEqual([]);
-    // `%d` came with 251.
+    // `%d` was added in 251.
     const specifiers = settings.flatMap(([, , value = '']) => value.match(/%./g) ?? []);
     expect([...new Set(specifiers)].sort()).toEqual(['%n', '%t']);
   });
 
-  it('starts what the package has, and gives it the time that it takes to stop', () => {
+  it('starts the packaged binary, and allows it enough time to shut down', () => {
     const text = readFileSync(unit, 'utf8');
     const { bin } = JSON.parse(readFileSync('package.json', 'utf8')) as { bin: Readonly<Record<string, string>> };
     expect(Object.keys(bin)).toContain('config-guardian');

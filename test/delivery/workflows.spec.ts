@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { parse } from 'yaml';
 
 interface Job {
-  /** Another workflow of this repository, in place of steps. */
+  /** A reusable workflow that the job calls instead of running steps. */
   readonly uses?: string;
   readonly needs?: string | readonly string[];
   readonly environment?: string;
@@ -21,7 +21,7 @@ interface Workflow {
 }
 
 const directory = join('.github', 'workflows');
-/** The one that a guide gives to users is held against the same rules. */
+/** The example workflow in the GitOps guide must follow the same rules. */
 const documented = join(mkdtempSync(join(tmpdir(), 'workflow-')), 'configs.yml');
 const [, shown = ''] = /^```yaml\n(.*?)^```/ms.exec(readFileSync(join('docs', 'guides', 'gitops.md'), 'utf8')) ?? [];
 writeFileSync(documented, shown);
@@ -35,16 +35,16 @@ const lint = (path: string) =>
   spawnSync(join('node_modules', '.bin', 'action-validator'), [path], { encoding: 'utf8' });
 
 describe.each(files)('%s', (file) => {
-  it('is a workflow as GitHub knows them', () => {
+  it('is a valid GitHub Actions workflow', () => {
     const { status, stdout } = lint(file);
     expect([status, stdout]).toEqual([0, '']);
   });
 
-  it('may read, and each job may write no more than it says', () => {
+  it('has read-only default permissions', () => {
     expect(workflow(file).permissions).toEqual({ contents: 'read' });
   });
 
-  it('ends in bounded time, with actions of a stated version', () => {
+  it('sets a timeout on every job, and pins the version of every action', () => {
     for (const [name, { steps, uses: called, ...job }] of jobsOf(file)) {
       if (called !== undefined) {
         expect([called, existsSync(called)]).toEqual([called, true]);
@@ -55,7 +55,7 @@ describe.each(files)('%s', (file) => {
     }
   });
 
-  it('runs only what is there', () => {
+  it('runs only scripts that exist', () => {
     const scripts = (JSON.parse(readFileSync('package.json', 'utf8')) as { scripts: Record<string, string> }).scripts;
     for (const [, { steps }] of jobsOf(file))
       for (const { run = '' } of steps ?? []) {
@@ -69,7 +69,7 @@ describe.each(files)('%s', (file) => {
   });
 });
 
-it('installs what the tests of real clusters and of what is shipped need, where they run', () => {
+it('installs the required tools before the cluster and deployment tests', () => {
   const runs = files.flatMap((file) => jobsOf(file).flatMap(([, { steps = [] }]) => steps.map(({ run = '' }) => run)));
   const withClusters = runs.filter((run) => /npm run test:(cluster|nightly)/.test(run));
   expect(withClusters.length).toBeGreaterThan(1);
@@ -77,7 +77,7 @@ it('installs what the tests of real clusters and of what is shipped need, where 
   expect(readFileSync(join('.ci', 'run'), 'utf8')).toContain('.ci/install deploy');
 });
 
-it('runs every part of the nightly tests, each within its time', () => {
+it('runs every part of the nightly tests, with a timeout', () => {
   const { jobs } = workflow(join(directory, 'nightly.yml'));
   const [, parts = ''] = /^all=\((.*)\)$/m.exec(readFileSync(join('.ci', 'nightly'), 'utf8')) ?? [];
   expect(jobs['part']?.strategy?.matrix['part']).toEqual(parts.split(' '));
@@ -85,14 +85,14 @@ it('runs every part of the nightly tests, each within its time', () => {
 });
 
 describe('a release', () => {
-  it('is an image with its parts and its origin, made of a version that somebody merged', () => {
+  it('pushes an image with an SBOM and provenance when a release is merged', () => {
     const { image } = release();
     expect(image).toMatchObject({ needs: 'version', if: "needs.version.outputs.released == 'true'" });
     const push = image?.steps?.find(({ uses }) => uses?.startsWith('docker/build-push-action@'));
     expect(push).toMatchObject({ with: { push: true, sbom: true, provenance: 'mode=max' } });
   });
 
-  it('has the package for npm under the name that the guides install, and each file that they list', () => {
+  it('uploads the npm package under its documented name, and only documented files', () => {
     const runs = release()['image']?.steps?.map(({ run = '' }) => run) ?? [];
     const attached = runs.filter((run) => run.includes('gh release upload')).join('\n');
     expect(attached).toMatch(
@@ -109,19 +109,19 @@ describe('a release', () => {
     for (const file of files) expect(installation).toContain(`\`${file.replace('$VERSION', 'VERSION')}\``);
   });
 
-  it('is made of nothing that has not passed the tests of a pull request', () => {
+  it('runs the pull request checks first', () => {
     const { test, version } = release();
     expect([test?.uses, version?.needs]).toEqual(['./.github/workflows/ci.yml', 'test']);
     const { on } = parse(readFileSync(join(directory, 'ci.yml'), 'utf8')) as { on: Readonly<Record<string, unknown>> };
     expect(Object.keys(on)).toEqual(['pull_request', 'workflow_call']);
   });
 
-  it('is not deployed to production when nobody has to approve it', () => {
+  it('does not deploy to production unless the environment requires reviewers', () => {
     const [first] = release()['production']?.steps?.filter(({ run }) => run !== undefined) ?? [];
     expect(first?.run).toMatch(/environments\/production.*\n(?:.*\n)*.*== \*required_reviewers\*/);
   });
 
-  it('comes to production behind staging, each an environment whose rules say who approves', () => {
+  it('deploys to staging before production, each as a GitHub environment', () => {
     const { staging, production } = release();
     expect(staging).toMatchObject({ environment: 'staging', needs: expect.arrayContaining(['image']) as unknown });
     expect(production).toMatchObject({
@@ -132,7 +132,7 @@ describe('a release', () => {
       expect(existsSync(join('helm', 'config-guardian', 'ci', `${environment}.yaml`))).toBe(true);
   });
 
-  it('is deployed under the name that its image was pushed with, whatever the owner is called', () => {
+  it('deploys the image under the lowercase name that it was pushed with', () => {
     const folder = mkdtempSync(join(tmpdir(), 'deploy-'));
     writeFileSync(join(folder, 'helm'), '#!/bin/sh\necho "$@"\n', { mode: 0o755 });
     const env = { PATH: `${folder}:${process.env['PATH']}`, KUBECONFIG_TEXT: 'a cluster' };

@@ -1,107 +1,110 @@
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { documentedUrl, normalised, runSession, sessionOf, withOutputs } from '../support/documented-session';
+import { documentedUrl, sessionOf } from '../support/documented-session';
+import { freePort } from '../support/free-port';
+import { GuideReader, readGuide, shellStep } from '../support/guide-reader';
 import { describeUnless, itUnless, withoutTools } from '../support/lacking';
 import { NodeProcess } from '../support/node-process';
 
 const root = join(__dirname, '..', '..');
-const readme = readFileSync(join(root, 'README.md'), 'utf8');
+const quickstart = 'docs/quickstart.md';
+const httpTutorial = 'docs/clients/http-tutorial.md';
+const cliLogin = sessionOf(readGuide(quickstart)).slice(0, 1);
+/** Defines `api` and `json`, then logs in. */
+const httpLogin = sessionOf(readGuide(httpTutorial)).slice(0, 2);
 
-const firstSession = 'docs/clients/http-tutorial.md';
-const documents = [
-  firstSession,
-  'docs/clients/http.md',
-  'docs/guides/secrets.md',
-  'docs/guides/changesets.md',
-  'docs/guides/environments.md',
-  'docs/guides/gitops.md',
-  'docs/clients/reading.md',
-  'docs/clients/node.md',
-  'docs/admin/users-and-roles.md',
-  'docs/guides/webhooks.md',
-  'docs/guides/command-line.md',
-  'docs/guides/change-requests.md',
+const guides = [
+  // The README comes first: its example names no project, so there must be only one.
+  ...['README.md', quickstart, httpTutorial].map((path) => ({ path, before: [] })),
+  { path: 'docs/clients/http.md', before: httpLogin },
+  ...[
+    'docs/guides/command-line.md',
+    'docs/guides/schemas.md',
+    'docs/guides/environments.md',
+    'docs/guides/changesets.md',
+    'docs/guides/change-requests.md',
+    'docs/guides/undo-and-rollback.md',
+    'docs/guides/secrets.md',
+    'docs/guides/gitops.md',
+    'docs/guides/export-and-import.md',
+    'docs/guides/webhooks.md',
+    'docs/clients/node.md',
+    'docs/clients/reading.md',
+    'docs/admin/users-and-roles.md',
+    'docs/admin/api-tokens.md',
+  ].map((path) => ({ path, before: cliLogin })),
 ];
-/** The guides go on in the shell in which the first session defined its shortcuts and logged in. */
-const beginning = sessionOf(readFileSync(join(root, firstSession), 'utf8')).slice(0, 2);
 
-const lacking = withoutTools('bash', 'curl', 'git');
-
-describeUnless(lacking, 'the sessions of the documents, one after the other on one node', () => {
+describeUnless(withoutTools('bash', 'curl', 'npm'), 'the manual, followed page by page on one node', () => {
   const directory = mkdtempSync(join(tmpdir(), 'config-guardian-session-'));
   let node: NodeProcess;
+  let reader: GuideReader;
+  let installCommand: string;
 
   beforeAll(async () => {
-    // As if the packages were installed there. A link would have them look for each other in the checkout.
-    const installed = join(directory, 'node_modules');
-    mkdirSync(installed);
-    symlinkSync(root, join(installed, 'config-guardian'));
-    symlinkSync(join(root, 'node_modules', '@openfeature'), join(installed, '@openfeature'));
+    // The SDK packages are copied: through symlinks, they would resolve each other inside the checkout.
+    const modules = join(directory, 'node_modules');
+    mkdirSync(modules);
+    symlinkSync(root, join(modules, 'config-guardian'));
+    symlinkSync(join(root, 'node_modules', '@openfeature'), join(modules, '@openfeature'));
     for (const name of ['client', 'openfeature'])
-      cpSync(join(root, 'dist', 'libs', name), join(installed, '@config-guardian', name), { recursive: true });
-    mkdirSync(join(installed, '.bin'));
-    symlinkSync(join(root, 'dist', 'apps', 'cli', 'cg.js'), join(installed, '.bin', 'cg'));
+      cpSync(join(root, 'dist', 'libs', name), join(modules, '@config-guardian', name), { recursive: true });
     node = await NodeProcess.onTestServer(join(directory, 'data'), {
       LOG_LEVEL: 'trace',
-      // The receiver of docs/guides/webhooks.md is on this machine.
+      // The receiver in docs/guides/webhooks.md runs on this machine.
       WEBHOOK_ALLOWED_HOSTS: '127.0.0.1',
     });
     await node.start();
+    reader = new GuideReader(directory, node.url);
+    installCommand = reader.installCli();
   });
   afterAll(async () => {
     await node.stop();
     rmSync(directory, { recursive: true, force: true });
   });
 
-  it.each(documents)('%s: prints what the document shows (npm run docs:sessions renews that)', async (path) => {
-    const file = join(root, path);
-    const markdown = readFileSync(file, 'utf8');
-    const steps = sessionOf(markdown);
-    const before = path === firstSession ? [] : beginning;
-    const all = await runSession([...before, ...steps], { cwd: directory, url: node.url });
-    const printed = all.slice(before.length);
-    if (process.env['UPDATE_SESSIONS'] === 'true') writeFileSync(file, withOutputs(markdown, steps, printed));
-    const shown = sessionOf(readFileSync(file, 'utf8'));
-    expect(shown.length).toBeGreaterThan(3);
-    expect(normalised(printed)).toEqual(normalised(shown.map(({ output }) => output)));
+  it.each(guides)('$path shows the actual output (update it with npm run docs:sessions)', async ({ path, before }) => {
+    const { actual, documented } = await reader.follow(path, { before, ports: { 9000: await freePort() } });
+    expect(documented).not.toEqual([]);
+    expect(actual).toEqual(documented);
   });
 
-  itUnless(withoutTools('python3'), 'docs/clients/reading.md: a config is read in Python', async () => {
-    const reading = readFileSync(join(root, 'docs', 'clients', 'reading.md'), 'utf8');
-    const [, program = ''] = /^```python\n(.*?)^```$/ms.exec(reading) ?? [];
-    const commands = `
-      CREATED=$(api /v1/projects -d '{"name": "snakes"}')
-      SCHEMA=$(api /v1/schemas -d '{"name": "any snake", "content": true}' | json id)
-      CONFIG='{"key": "checkout", "schemaId": "'$SCHEMA'", "content": {"port": 8443}}'
-      api /v1/projects/$(echo "$CREATED" | json id)/configs -d "$CONFIG" > /dev/null
-      API_KEY=$(echo "$CREATED" | json apiKey) python3 - <<'END'\n${program}\nEND\n`;
-    const steps = [...beginning, { commands, output: '', start: 0, end: 0 }];
-    expect((await runSession(steps, { cwd: directory, url: node.url })).at(-1)).toBe('8443\n');
+  it('installs cg with the same command in the README and the guides', () => {
+    for (const path of [quickstart, 'docs/guides/command-line.md']) expect(readGuide(path)).toContain(installCommand);
   });
 
-  it('the first session: a login that fails is told, and leaves no token', async () => {
+  itUnless(withoutTools('python3'), 'reads a config with the Python example of docs/clients/reading.md', async () => {
+    const [, program = ''] = /^```python.*?\n(.*?)^```$/ms.exec(readGuide('docs/clients/reading.md')) ?? [];
+    const setup = shellStep(`
+      export CG_PROJECT=python API_KEY=$(cg project create python)
+      cg schema create python true
+      cg set web '{"port": 8443}' --schema python\n`);
+    const outputs = await reader.run([...cliLogin, setup, shellStep(`python3 - <<'END'\n${program}\nEND\n`)]);
+    expect(outputs.at(-1)).toBe('8443\n');
+  });
+
+  it('reports a failed login in the HTTP tutorial, and leaves the token empty', async () => {
     const login = `api /v1/auth/login -d '{"email": "admin@example.com", "password": "wrong"}'`;
-    const commands = `TOKEN=$(${login} | json accessToken)\necho "token: $TOKEN"\n`;
-    const steps = [...beginning.slice(0, 1), { commands, output: '', start: 0, end: 0 }];
-    const [, printed] = await runSession(steps, { cwd: directory, url: node.url });
-    expect(printed).toMatch(/^No accessToken: \w.+\ntoken: \n$/);
+    const step = shellStep(`TOKEN=$(${login} | json accessToken)\necho "token: $TOKEN"\n`);
+    const [, output] = await reader.run([...httpLogin.slice(0, 1), step]);
+    expect(output).toMatch(/^No accessToken: \w.+\ntoken: \n$/);
   });
 
-  it('the node begins as README says: the addresses and how to log in', () => {
-    const [, keyNotice = 'nothing', announcement = 'nothing'] =
-      /^```text\n(Created the encryption key .*?)(Config Guardian {2}.*?)^```/ms.exec(readme) ?? [];
+  it('prints the startup banner that the quickstart shows', () => {
+    const [, keyNotice = 'nothing', banner = 'nothing'] =
+      /^```text\n(Created the encryption key .*?)(Config Guardian {2}.*?)^```/ms.exec(readGuide(quickstart)) ?? [];
     const dataDir = join(directory, 'data');
-    const printed = node.output
+    const output = node.output
       .replaceAll(node.url, documentedUrl)
       .replace(/^(Data in +)\S+/m, '$1/home/ada/config-guardian/data')
-      // A real start has the default './data', which is shown without the dot.
+      // The default is './data', which is printed without the dot.
       .replaceAll(dataDir, 'data');
-    expect(printed).toContain(announcement);
-    expect(printed.replace(' data/secrets-keys', ' /home/ada/config-guardian/data/secrets-keys')).toContain(keyNotice);
+    expect(output).toContain(banner);
+    expect(output.replace(' data/secrets-keys', ' /home/ada/config-guardian/data/secrets-keys')).toContain(keyNotice);
   });
 
-  it('the node shows the generated password to no pipe and no log, at any level', () => {
+  it('never writes the generated password to a pipe or the log, even at trace level', () => {
     const password = readFileSync(join(directory, 'data', 'admin-password'), 'utf8').trim();
     expect(password).toMatch(/^[\w-]{24}$/);
     expect(node.output).toContain('"level":');
@@ -109,15 +112,15 @@ describeUnless(lacking, 'the sessions of the documents, one after the other on o
   });
 });
 
-describe('the table of dependencies', () => {
-  it('names every package of package.json, each once, and no other', () => {
+describe('the dependency table', () => {
+  it('lists exactly the packages in package.json', () => {
     const section = readFileSync(join(root, 'docs', 'internals', 'dependencies.md'), 'utf8');
     const rows = [...section.matchAll(/^\| (`.*?) +\| +(\S.*?) +\|$/gm)];
-    const named = rows.flatMap(([, names = '']) => [...names.matchAll(/`([^`]+)`/g)].map(([, name]) => name));
+    const listed = rows.flatMap(([, names = '']) => [...names.matchAll(/`([^`]+)`/g)].map(([, name]) => name));
     const { dependencies, optionalDependencies, devDependencies } = JSON.parse(
       readFileSync(join(root, 'package.json'), 'utf8'),
     ) as Record<string, Record<string, string>>;
-    const wanted = Object.keys({ ...dependencies, ...optionalDependencies, ...devDependencies });
-    expect(named.sort()).toEqual(wanted.sort());
+    const expected = Object.keys({ ...dependencies, ...optionalDependencies, ...devDependencies });
+    expect(listed.sort()).toEqual(expected.sort());
   });
 });

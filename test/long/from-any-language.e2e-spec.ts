@@ -1,47 +1,69 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { normalised, runSession, sessionOf, withOutputs } from '../support/documented-session';
+import { sessionOf } from '../support/documented-session';
 import { freePort } from '../support/free-port';
+import { GuideReader, readGuide, shellStep } from '../support/guide-reader';
 import { describeUnless, withoutTools } from '../support/lacking';
 import { NodeProcess } from '../support/node-process';
 
-const root = join(__dirname, '..', '..');
-const guide = join(root, 'docs', 'clients', 'agent.md');
-const documentedAgent = '127.0.0.1:8016';
-/** Whatever the session has started ends with it. */
-const ending = { commands: "trap 'kill $(jobs -p) 2> /dev/null' EXIT\n", output: '', start: 0, end: 0 };
+const guide = 'docs/clients/agent.md';
+const steps = sessionOf(readGuide(guide));
+const login = sessionOf(readGuide('docs/quickstart.md')).slice(0, 1);
 
-const languages = new Set(sessionOf(readFileSync(guide, 'utf8')).flatMap(({ needs }) => needs ?? []));
-const missing = [...languages].filter((tool) => withoutTools(tool) !== undefined);
-for (const tool of missing) process.stderr.write(`NOT CHECKED: the part for ${tool}: ${withoutTools(tool)}\n`);
+const languages = new Set(steps.flatMap(({ needs }) => needs ?? []));
+const missingTools = [...languages].filter((tool) => withoutTools(tool) !== undefined);
+for (const tool of missingTools) process.stderr.write(`NOT CHECKED: the ${tool} example: ${withoutTools(tool)}\n`);
 
-describeUnless(withoutTools('bash', 'curl', 'mkfifo'), 'docs/clients/agent.md', () => {
+/** The commands that start the example services, each of which reads orders from stdin. */
+const services = steps
+  .filter(({ needs = '' }) => !missingTools.includes(needs))
+  .flatMap(({ commands }) => /^echo order-1 \| (.*)\n$/.exec(commands)?.[1] ?? []);
+
+/** Sends a running service one order before a config change, and one after it. */
+const ordersAroundChange = (service: string): string => `
+  cg set 'checkout#/currency' EUR > /dev/null 2>&1
+  cg wait checkout 2> /dev/null
+  mkfifo orders
+  ${service} < orders > receipts &
+  exec 3> orders
+  echo first >&3
+  until [ -s receipts ]; do sleep 0.1; done
+  cg set 'checkout#/currency' SEK > /dev/null 2>&1
+  cg wait checkout 2> /dev/null
+  echo second >&3
+  exec 3>&-
+  wait $!
+  cat receipts
+  rm orders receipts
+`;
+
+describeUnless(withoutTools('bash', 'curl', 'mkfifo', 'npm'), guide, () => {
   const directory = mkdtempSync(join(tmpdir(), 'from-any-language-'));
   let node: NodeProcess;
+  let reader: GuideReader;
 
   beforeAll(async () => {
-    const bin = join(directory, 'node_modules', '.bin');
-    mkdirSync(bin, { recursive: true });
-    symlinkSync(join(root, 'dist', 'apps', 'cli', 'cg.js'), join(bin, 'cg'));
     node = await NodeProcess.onTestServer(join(directory, 'data'));
     await node.start();
+    reader = new GuideReader(directory, node.url);
+    reader.installCli();
   });
   afterAll(async () => {
     await node.stop();
     rmSync(directory, { recursive: true, force: true });
   });
 
-  it('has services in each language that follow the config, and prints what it shows', async () => {
+  it('shows the actual output, and its example services pick up a change without a restart', async () => {
     expect([...languages].sort()).toEqual(['go', 'java', 'python3']);
-    const agent = `127.0.0.1:${await freePort()}`;
-    const markdown = readFileSync(guide, 'utf8');
-    const steps = sessionOf(markdown).filter(({ needs }) => needs === undefined || !missing.includes(needs));
-    const here = steps.map((step) => ({ ...step, commands: step.commands.replaceAll(documentedAgent, agent) }));
-    const [, ...outputs] = await runSession([ending, ...here], { cwd: directory, url: node.url });
-    const printed = outputs.map((text) => text.replaceAll(agent, documentedAgent));
-    if (process.env['UPDATE_SESSIONS'] === 'true') writeFileSync(guide, withOutputs(markdown, steps, printed));
-    const shown = sessionOf(readFileSync(guide, 'utf8')).filter(({ needs = '' }) => !missing.includes(needs));
-    expect(normalised(printed)).toEqual(normalised(shown.map(({ output }) => output)));
+    expect(services).toHaveLength(4 - missingTools.length);
+    const { actual, documented, afterOutput } = await reader.follow(guide, {
+      before: login,
+      after: services.map((service) => shellStep(ordersAroundChange(service))),
+      missingTools,
+      ports: { 8016: await freePort() },
+    });
+    expect(actual).toEqual(documented);
+    expect(afterOutput).toEqual(services.map(() => 'first EUR\nsecond SEK\n'));
   });
 });

@@ -9,7 +9,7 @@ const root = join(__dirname, '..', '..');
 const readme = readFileSync(join(root, 'README.md'), 'utf8');
 const [, install = '', start = ''] = /^```sh\n(npm install .*)\n(npx config-guardian start)\n```$/m.exec(readme) ?? [];
 
-/** Nest 12 needs them, and they run on Node 20 too: everything here is tested with them. */
+/** Nest 12 depends on these. They declare a newer engine, but work on Node 20, where the tests cover them. */
 const knownOnNode20 = process.version.startsWith('v20.') ? ['file-type', 'nestjs-pino'] : [];
 const warnedOf = (told: string): readonly string[] =>
   [...told.matchAll(/EBADENGINE +package: '(.*)@/g)].map(([, name = '']) => name).sort();
@@ -29,7 +29,7 @@ describeUnless(withoutTools('bash', 'curl', 'npm'), 'the package', () => {
   });
   afterAll(() => installed.remove());
 
-  it('holds what runs, its licences and its guides, and nothing for tests', () => {
+  it('contains the build, licences and documentation, and no test code', () => {
     const paths = packed.files.map(({ path }) => path);
     const wanted = ['LICENSE', 'NOTICE', 'README.md', 'openapi/openapi.yaml'];
     wanted.push('dist/apps/server/src/main.js', 'dist/libs/client/src/index.d.ts', 'dist/console/index.html');
@@ -39,7 +39,7 @@ describeUnless(withoutTools('bash', 'curl', 'npm'), 'the package', () => {
     expect(paths.filter((path) => !known.test(path) || /\bspec\b|\btest(ing|s)?[/.]|simulated/.test(path))).toEqual([]);
   });
 
-  it('holds what its guides link to', () => {
+  it('contains every file that its documentation links to', () => {
     const paths = packed.files.map(({ path }) => path);
     const isHeld = (target: string): boolean => paths.some((path) => path === target || path.startsWith(`${target}/`));
     const links = paths
@@ -62,12 +62,12 @@ describeUnless(withoutTools('bash', 'curl', 'npm'), 'the package', () => {
     }, 900_000);
     afterAll(() => installed.stop());
 
-    it('warns of no version of Node that is still supported', () => {
+    it('installs without unexpected engine or deprecation warnings', () => {
       expect(warnedOf(told)).toEqual(knownOnNode20);
       expect(told).not.toMatch(/deprecated|config-guardian@/);
     });
 
-    it('starts a node on which the first session prints what its page shows', async () => {
+    it('starts a node on which the HTTP tutorial works', async () => {
       await installed.start(start);
       const steps = sessionOf(readFileSync(join(root, 'docs', 'clients', 'http-tutorial.md'), 'utf8'));
       const printed = await runSession(steps, { cwd: installed.folder, url: installed.url });
@@ -79,19 +79,19 @@ describeUnless(withoutTools('bash', 'curl', 'npm'), 'the package', () => {
       expect([served.length > 2, ...new Set(served)]).toEqual([true, 200]);
     });
 
-    it('ends in order when npx is told to stop', async () => {
+    it('shuts down gracefully when npx gets SIGTERM', async () => {
       await installed.stop();
       expect(installed.output).toMatch(/the node has stopped after/);
       expect(await installed.isReady()).toBe(false);
     });
 
-    it('takes migrations back by the command of its guide', async () => {
+    it('reverts a migration with the command from the upgrade guide', async () => {
       const guide = readFileSync(join(root, 'docs', 'operate', 'upgrade.md'), 'utf8');
       const [, command = ''] = /`(node node_modules\/config-guardian\/[^`]* revert)`/.exec(guide) ?? [];
       expect(await installed.type(command)).toMatch(/^Reverted \w+\.$/m);
     });
 
-    it('has the command line too', async () => {
+    it('includes cg', async () => {
       const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { version: string };
       expect(await installed.type('npx cg --version')).toBe(`${version}\n`);
     });
@@ -105,7 +105,7 @@ describeUnless(withoutTools('bash', 'npm'), 'npm ci in a checkout', () => {
     checkout.remove();
   });
 
-  it('warns of no version of Node that is still supported, for the packages of development neither', async () => {
+  it('gives no unexpected engine warnings, including for dev dependencies', async () => {
     const told = await checkout.type(`cp ${root}/package.json ${root}/package-lock.json .\nnpm ci --dry-run`);
     expect(told).toMatch(/^add(ed)? /m);
     expect(knownOnNode20).toEqual(expect.arrayContaining([...warnedOf(told)]));

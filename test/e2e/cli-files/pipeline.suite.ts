@@ -11,7 +11,7 @@ let project: TestProject;
 let shell: CommandLine;
 
 beforeAll(async () => void (world = await sharedWorld()));
-/** A repository with the configs of a project, as somebody begins. */
+/** Each test starts with a new repository that holds the pulled configs of a project. */
 beforeEach(async () => {
   project = await world.aProject();
   const schema = await world.aSchema(undefined, unique('service'));
@@ -30,13 +30,13 @@ describe('apply --base, in a pipeline', () => {
     await shell.git('commit', '--quiet', '-m', 'configs');
     return shell.git('rev-parse', 'HEAD');
   };
-  /** A fresh checkout knows nothing of pulls. */
+  /** A fresh checkout has no record of the last pull. */
   const applySince = (base: string) => {
     rmSync(join(shell.folder, 'configs', '.cg'), { recursive: true, force: true });
     return shell.cg('apply', 'configs', '--base', base);
   };
 
-  it('two merges in a row both arrive, and what was changed elsewhere is not lost', async () => {
+  it('applies two consecutive merges, and keeps changes made on the server', async () => {
     const first = await commit();
     shell.write('configs/web.json', '{"port": 2}');
     const second = await commit();
@@ -52,7 +52,7 @@ describe('apply --base, in a pipeline', () => {
       err: like(/old was changed on the server alone/),
     });
     expect([await portOf('web'), await portOf('mail'), await portOf('old')]).toEqual(['3', '3', '9']);
-    // The job runs again.
+    // Rerun the job.
     expect(await applySince(second)).toMatchObject({ code: 0, out: '' });
     shell.write('configs/old.json', '{"port": 4}');
     await commit();
@@ -64,7 +64,7 @@ describe('apply --base, in a pipeline', () => {
     expect(await applySince('0123456')).toMatchObject({ code: 2, err: like(/fetch-depth: 0/) });
   });
 
-  it('does what the workflow of the guide says: shows a pull request, and applies the merge', async () => {
+  it('previews a pull request and applies the merge with the workflow from the GitOps guide', async () => {
     const [, shown = ''] =
       /^```yaml\n(.*?)^```/ms.exec(readFileSync(join('docs', 'guides', 'gitops.md'), 'utf8')) ?? [];
     const { jobs } = parse(shown) as { jobs: Record<string, { steps: readonly { run?: string }[] }> };
@@ -75,7 +75,7 @@ describe('apply --base, in a pipeline', () => {
     expect(await shell.cg('pull', 'configs')).toMatchObject({ code: 0 });
     const first = await commit();
     const token = await aToken();
-    // GitHub: it shows a new comment, keeps the address of the last, and knows the commit of the last run that succeeded.
+    // Mock of `gh`: prints a new comment, remembers its URL, and returns the commit of the last successful run.
     const gh = {
       gh: `case "$*" in
         "pr comment 1 --body-file comment.md") cat comment.md; echo https://api.example.com/comments/7 > known;;
@@ -97,7 +97,7 @@ describe('apply --base, in a pipeline', () => {
     shell.write('configs/web.json', '{"port": 2}');
     const second = await commit();
     const difference = `~~~diff\n~ web\n    /port 1 → 2\n${project.name} would take this.\n\n~~~\n`;
-    const link = '[All of it](https://example.com/shop/configs/actions/runs/5)\n';
+    const link = '[Full diff](https://example.com/shop/configs/actions/runs/5)\n';
     expect(await show()).toEqual({ code: 0, out: `<!-- configs -->\n${difference}${link}`, err: '' });
     expect(shell.read('summary')).toBe(difference);
     expect(await portOf('web')).toBe('1');
@@ -109,14 +109,14 @@ describe('apply --base, in a pipeline', () => {
     expect(await show()).toMatchObject({ code: 1, out: 'edited\n' });
     expect(shell.read('comment.md')).toMatch(/web\.json:1: \/port/);
     expect(await apply(second)).toMatchObject({ code: 1, err: like(/web\.json:1: \/port/) });
-    // The next merge mends it, and brings what the failed run had left.
+    // The next merge fixes the value, and also applies what the failed run skipped.
     shell.write('configs/web.json', '{"port": 3}');
     shell.write('configs/mail.json', '{"port": 3}');
     rmSync(join(shell.folder, 'configs', 'old.json'));
     await commit();
     const all = '~ mail\n    /port 1 → 3\n- old  (no file any more)\n    - {"port":1}\n~ web\n    /port 2 → 3\n';
     expect(await apply(refused)).toMatchObject({ code: 0, out: all });
-    // More than a comment takes is in the summary of the job.
+    // A diff that is too long for a comment is complete in the job summary.
     shell.write('configs/many.json', manyOf(2));
     await commit();
     expect(await show()).toEqual({ code: 0, out: 'edited\n', err: '' });
@@ -124,7 +124,7 @@ describe('apply --base, in a pipeline', () => {
     expect(shell.read('summary')).toMatch(/\/member-1999 1 → 2\n/);
   });
 
-  /** As the guide asks for it: of an administrator of the project, and for that project only. */
+  /** Creates the token that the guide asks for: owned by a project admin, and limited to that project. */
   const aToken = async (): Promise<string> => {
     const ada = await world.aMember(project, 'admin');
     const asked = { name: 'merges', projectId: project.id, role: 'admin' };

@@ -11,7 +11,7 @@ const root = join(__dirname, '..', '..', '..');
 const guide = readFileSync(join(root, 'docs', 'clients', 'node.md'), 'utf8');
 const { dependencies, devDependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
 
-/** What an application has already, in the versions that everything is tested with. */
+/** The peer dependencies that an application brings, installed in the versions that this repository tests with. */
 const frameworks: Readonly<Record<string, readonly string[]>> = {
   nestjs: ['@nestjs/common', '@nestjs/core', 'reflect-metadata', 'rxjs'],
   openfeature: ['@openfeature/core', '@openfeature/server-sdk'],
@@ -24,7 +24,7 @@ const compilerOptions = {
 };
 const tsconfig = JSON.stringify({ compilerOptions, include: ['*.ts', '*.mts'] });
 
-describeUnless(withoutTools('bash', 'npm'), 'the adapters, each installed in a folder of its own', () => {
+describeUnless(withoutTools('bash', 'npm'), 'the adapter packages, each installed in an empty folder', () => {
   const folders: InstalledPackage[] = [];
   let at: Watching;
 
@@ -34,7 +34,10 @@ describeUnless(withoutTools('bash', 'npm'), 'the adapters, each installed in a f
   });
   afterAll(() => folders.forEach((folder) => folder.remove()));
 
-  /** Packs and installs it with the client, and gives what runs commands there, and programs with each release of Node. */
+  /**
+   * Packs and installs an adapter with the client. Returns functions to run a command there, and a program on each
+   * supported Node release.
+   */
   async function installed(name: string, programs: Readonly<Record<string, string>>) {
     const folder = new InstalledPackage();
     folders.push(folder);
@@ -50,18 +53,18 @@ describeUnless(withoutTools('bash', 'npm'), 'the adapters, each installed in a f
       'LICENSE\nREADME.md\npackage.json\nsrc\n',
     );
     const type = (command: string): Promise<string> => folder.type(`export API_KEY=${at.project.apiKey}\n${command}`);
-    const printedBy = async (program: string): Promise<readonly string[]> => {
-      const printed: string[] = [];
+    const runOnEachNode = async (program: string): Promise<readonly string[]> => {
+      const outputs: string[] = [];
       for (const release of supportedReleases)
-        printed.push(await type(`timeout 250 ${await nodeOf(release, folder)} ${program}`));
-      return printed;
+        outputs.push(await type(`timeout 250 ${await nodeOf(release, folder)} ${program}`));
+      return outputs;
     };
-    return { type, printedBy };
+    return { type, runOnEachNode };
   }
 
-  it('nestjs: the application of the guide compiles, runs, and ends when it is closed', async () => {
+  it('nestjs: the example from the guide compiles, runs, and exits when it is closed', async () => {
     const [, shown = ''] = /^```ts nest\n(.*?)^```/ms.exec(guide) ?? [];
-    const { type, printedBy } = await installed('nestjs', {
+    const { type, runOnEachNode } = await installed('nestjs', {
       'tsconfig.json': tsconfig,
       'app.module.ts': shown,
       'main.ts': `import 'reflect-metadata';
@@ -74,7 +77,7 @@ describeUnless(withoutTools('bash', 'npm'), 'the adapters, each installed in a f
 
         async function main(): Promise<void> {
           const app = await NestFactory.createApplicationContext(AppModule, { logger: ['error', 'warn'] });
-          console.log(app.get(Checkout).takes('EUR'), app.get(Checkout).takes('USD'));
+          console.log(app.get(Checkout).accepts('EUR'), app.get(Checkout).accepts('USD'));
           await app.close();
         }
         void main();`,
@@ -89,25 +92,25 @@ describeUnless(withoutTools('bash', 'npm'), 'the adapters, each installed in a f
         await app.close();`,
     });
     expect(await type(`node ${root}/node_modules/typescript-7/bin/tsc -p .`)).toBe('');
-    expect(await printedBy('main.js')).toEqual(['true false\n', 'true false\n']);
+    expect(await runOnEachNode('main.js')).toEqual(['true false\n', 'true false\n']);
     const shownByModule = "{ currencies: [ 'EUR' ] }\n";
-    expect(await printedBy('module.mjs')).toEqual([shownByModule, shownByModule]);
+    expect(await runOnEachNode('module.mjs')).toEqual([shownByModule, shownByModule]);
   });
 
-  it('openfeature: gives flags in ECMAScript modules and in CommonJS, and the process ends', async () => {
+  it('openfeature: evaluates flags from ES modules and CommonJS, and lets the process exit', async () => {
     const program = `
       import { ConfigGuardianProvider } from '@config-guardian/openfeature';
       import { OpenFeature } from '@openfeature/server-sdk';
 
-      const printed = async () => {
+      const main = async () => {
         const options = { urls: '${documentedUrl}', apiKey: process.env.API_KEY ?? '', app: 'flags', waitMs: 60_000 };
         await OpenFeature.setProviderAndWait(new ConfigGuardianProvider(options));
         const { value, variant, reason } = await OpenFeature.getClient().getStringDetails('checkout#/currencies/0', '');
         console.log(value, variant, reason);
         await OpenFeature.close();
       };
-      void printed();`;
-    const { type, printedBy } = await installed('openfeature', {
+      void main();`;
+    const { type, runOnEachNode } = await installed('openfeature', {
       'tsconfig.json': tsconfig,
       'module.mts': program,
       'common.ts': program,
@@ -115,6 +118,6 @@ describeUnless(withoutTools('bash', 'npm'), 'the adapters, each installed in a f
     expect(await type(`node ${root}/node_modules/typescript-7/bin/tsc -p .`)).toBe('');
     expect(await type('cat common.js')).toContain('require("@config-guardian/openfeature")');
     for (const program of ['module.mjs', 'common.js'])
-      expect(await printedBy(program)).toEqual(['EUR 1 STATIC\n', 'EUR 1 STATIC\n']);
+      expect(await runOnEachNode(program)).toEqual(['EUR 1 STATIC\n', 'EUR 1 STATIC\n']);
   });
 });

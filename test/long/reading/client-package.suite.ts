@@ -10,13 +10,13 @@ import { Watching } from '../../support/watching';
 const root = join(__dirname, '..', '..', '..');
 const guide = readFileSync(join(root, 'docs', 'clients', 'node.md'), 'utf8');
 
-/** A process that does not end by itself never does; this fails then. */
+/** Fails the test if the process does not exit on its own. */
 const ending = 'timeout 250';
 const read = `
 const options = { urls: process.env.URL, apiKey: process.env.API_KEY, app: 'packed', waitMs: 60_000 };
-const printed = (config) => console.log(config.get('app').port, config.status.source);`;
+const print = (config) => console.log(config.get('app').port, config.status.source);`;
 
-describeUnless(withoutTools('bash', 'npm'), 'the client package, installed by itself in an empty folder', () => {
+describeUnless(withoutTools('bash', 'npm'), 'the client package, installed alone in an empty folder', () => {
   const installed = new InstalledPackage();
   let type: (command: string) => Promise<string>;
 
@@ -33,7 +33,7 @@ describeUnless(withoutTools('bash', 'npm'), 'the client package, installed by it
 
   const program = (name: string, text: string): void => writeFileSync(join(installed.folder, name), text);
 
-  it('holds its code, types and licence, and brings nothing else', async () => {
+  it('contains only its code, types and licence, and has no dependencies', async () => {
     const listed = await type('find node_modules -type f | grep -v package-lock');
     const strange =
       /^node_modules\/@config-guardian\/client\/(LICENSE|README\.md|package\.json|src\/[\w-]+(\.d\.ts|\.js))$/;
@@ -48,31 +48,31 @@ describeUnless(withoutTools('bash', 'npm'), 'the client package, installed by it
   });
 
   it.each(supportedReleases)(
-    'works on Node %d in ECMAScript modules and in CommonJS, and the process ends after close()',
+    'works on Node %d from ES modules and CommonJS, and lets the process exit after close()',
     async (release) => {
       const node = await nodeOf(release, installed);
       program(
         'module.mjs',
         `import { connect } from '@config-guardian/client';${read}
-      const config = await connect(options); printed(config); await config.close();`,
+      const config = await connect(options); print(config); await config.close();`,
       );
       program(
         'common.cjs',
         `const { connect } = require('@config-guardian/client');${read}
-      connect(options).then(async (config) => { printed(config); await config.close(); });`,
+      connect(options).then(async (config) => { print(config); await config.close(); });`,
       );
       expect(await type(`${ending} ${node} module.mjs; ${ending} ${node} common.cjs`)).toBe('80 live\n80 live\n');
     },
   );
 
   it.each(supportedReleases)(
-    'keeps no process of Node %d alive that has nothing else to do, with and without a node',
+    'does not keep an idle process alive on Node %d, whether or not a node is reachable',
     async (release) => {
       const node = await nodeOf(release, installed);
       program(
         'left.mjs',
         `import { connect } from '@config-guardian/client';${read}
-      const config = await connect({ ...options, defaults: { app: { port: 1 } }, warn: () => {} }); printed(config);`,
+      const config = await connect({ ...options, defaults: { app: { port: 1 } }, warn: () => {} }); print(config);`,
       );
       expect(await type(`${ending} ${node} left.mjs`)).toBe('80 live\n');
       const away = `http://127.0.0.1:${await freePort()}`;
@@ -81,7 +81,7 @@ describeUnless(withoutTools('bash', 'npm'), 'the client package, installed by it
     },
   );
 
-  it('has types that accept what the guide shows, and refuse what does not exist', async () => {
+  it('has types that accept the example from the guide, and reject misuse', async () => {
     const [, shown = ''] = /^```ts\n(.*?)^```/ms.exec(guide) ?? [];
     expect(shown).toContain('connect<Configs>');
     const options = {

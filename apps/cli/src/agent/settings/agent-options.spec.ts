@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { AgentOption } from './agent-options';
 import { agentOptions, fileOption } from './agent-options';
 
-it('are all in the table of the guide, with what --help says of them', () => {
+it('lists every option in the agent guide, with its --help text', () => {
   const guide = readFileSync(join('docs', 'clients', 'agent.md'), 'utf8');
   const shown = [...guide.matchAll(/^\| `(--.*?)` +\| `(CG_\w+)` +\| (.*?) +\|$/gm)].map(([, ...cells]) => cells);
   const all: readonly AgentOption[] = [...Object.values(agentOptions), fileOption];
