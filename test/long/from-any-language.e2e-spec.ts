@@ -11,7 +11,7 @@ const guide = 'docs/clients/agent.md';
 const steps = sessionOf(readGuide(guide));
 const login = sessionOf(readGuide('docs/quickstart.md')).slice(0, 1);
 
-const languages = new Set(steps.flatMap(({ needs }) => needs ?? []));
+const languages = new Set(steps.flatMap(({ needs }) => needs ?? []).filter((tag) => tag !== 'setup'));
 const missingTools = [...languages].filter((tool) => withoutTools(tool) !== undefined);
 for (const tool of missingTools) process.stderr.write(`NOT CHECKED: the ${tool} example: ${withoutTools(tool)}\n`);
 

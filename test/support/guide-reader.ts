@@ -88,7 +88,8 @@ export class GuideReader {
     const steps = stepsOf(markdown);
     const started = steps.map((step, index) => {
       const commands = replaceWords(useFreePorts(step.commands), Object.entries(placeholders));
-      return shellStep(isBackground(step) ? startJob(commands, index) : commands);
+      if (isBackground(step)) return shellStep(startJob(commands, index));
+      return shellStep(step.needs === 'setup' ? reportFailuresOnly(commands) : commands);
     });
     const collected = steps.map((step, index) => shellStep(isBackground(step) ? collectJob(step, index) : ''));
     const outputs = (await this.run([...before, ...started, ...collected, ...after])).slice(before.length);
@@ -112,6 +113,10 @@ export class GuideReader {
 
 const replaceWords = (text: string, pairs: readonly (readonly [string, string])[]): string =>
   pairs.reduce((result, [word, value]) => result.replace(new RegExp(`\\b${word}\\b`, 'g'), () => value), text);
+
+/** Guides omit the output of a `sh session setup` block, so it prints only the commands that fail. */
+const reportFailuresOnly = (commands: string): string =>
+  `trap 'echo "failed: $BASH_COMMAND" >&4' ERR\n{\n${commands}} 4>&1 > /dev/null 2>&1\ntrap - ERR\n`;
 
 /** The reader runs a `sh session background` block in another terminal. Its output block covers the whole guide. */
 const isBackground = ({ needs }: DocumentedStep): boolean => needs === 'background';
