@@ -44,7 +44,7 @@ export class AccountCheck {
   /** When the provider last confirmed any account. */
   #confirmedAt = 0;
   #outageProbe: { readonly at: number; readonly outage: Promise<ProviderFailure | undefined> } | undefined;
-  /** By user: since when their groups have been unreadable, and the provider session that the last such check stored. */
+  /** Per user: when their groups first became unreadable, and the provider session stored by the last such check. */
   readonly #unreadableGroups = new Map<string, { readonly since: number; readonly askedAt: string }>();
 
   constructor(
@@ -89,7 +89,7 @@ export class AccountCheck {
         return undefined;
       case 'failed': {
         const isRotated = renewal.refreshToken !== refreshToken;
-        // It is no outage if the provider has confirmed other accounts since this one last failed.
+        // If the provider has confirmed other accounts since this one last failed, it is not an outage.
         if (renewal.failure.isOutage && this.#confirmedAt < previousFailureAt) return renewal.failure;
         const sealed = this.accounts.sealToken(renewal.refreshToken);
         const token = isRotated || kidOf(sealed) !== kidOf(session.token) ? sealed : session.token;
@@ -117,7 +117,7 @@ export class AccountCheck {
     { refreshToken, groups, failure, areGroupsUnreadable }: Extract<Renewal, { outcome: 'confirmed' }>,
   ): Promise<ProviderFailure | undefined> {
     this.#confirmedAt = this.consensus.now;
-    // An unchanged token is encrypted again too, so that an old key can be retired.
+    // Re-encrypt even an unchanged token, so that old encryption keys can be retired.
     const renewed = { userId, askedAt, token: this.accounts.sealToken(refreshToken) };
     const { result } = await retry(() => this.consensus.executeAsSystem(renewAccount, renewed));
     if (result.askedAt === null) return failure;
@@ -135,7 +135,7 @@ export class AccountCheck {
     return failure;
   }
 
-  /** Returns for how long the groups have been unreadable. A sign-in or another leader's check restarts the count. */
+  /** Returns how long the groups have been unreadable. A sign-in or a check by another leader resets the clock. */
   #noteUnreadableGroups(userId: string, previousAskedAt: string, askedAt: string): number {
     const { now } = this.consensus;
     const previous = this.#unreadableGroups.get(userId);
@@ -169,7 +169,10 @@ export class AccountCheck {
     reason: SuspendAccount['reason'],
     failure: ProviderFailure,
   ): Promise<void> {
-    this.logger.warn({ userId, reason, ...failure }, 'suspending a user whom the identity provider does not confirm');
+    this.logger.warn(
+      { userId, reason, ...failure },
+      'suspending user: the identity provider did not confirm the account',
+    );
     await this.consensus.executeAsSystem(suspendAccount, { userId, askedAt, reason });
     const { state } = this.consensus;
     const user = state.of(users).get(userId);

@@ -98,7 +98,7 @@ export class AccountRenewals implements LeaderTask, OnModuleInit, OnModuleDestro
     }
   }
 
-  /** Longest unchecked first. A failed attempt counts as a check, so failing accounts cannot starve the others. */
+  /** Least recently checked first. A failed attempt counts as a check, so failing accounts cannot starve the others. */
   #dueUserIds(): readonly string[] {
     const { state, now } = this.consensus;
     const due = new Map<string, number>();
@@ -111,7 +111,7 @@ export class AccountRenewals implements LeaderTask, OnModuleInit, OnModuleDestro
     return [...due].sort(([, one], [, other]) => one - other).map(([userId]) => userId);
   }
 
-  /** Infinity if a check could change nothing. */
+  /** Returns Infinity if checking the account could not change anything. */
   #intervalOf(userId: string): number {
     const { state } = this.consensus;
     const session = state.of(providerSessions).get(userId);

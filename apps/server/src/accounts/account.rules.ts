@@ -3,15 +3,15 @@ import type { WritableState } from '../consensus/state/transaction';
 import { userGroups } from '../users/user-groups.table';
 import { providerSessions } from './provider-sessions.table';
 
-/** The groups that the provider names for somebody now. */
+/** A user's current groups according to the identity provider. */
 export interface ProvidedGroups {
-  /** Null if they are unknown: then they stay as they are. */
+  /** Null if the groups are unknown, in which case the stored groups are left unchanged. */
   readonly groups: readonly string[] | null;
-  /** The members of this group are system administrators. */
+  /** Members of this group are system administrators. */
   readonly adminGroup: string | null;
 }
 
-/** For the audit trail: rights come and go with groups. */
+/** Recorded in the audit log, because group membership grants permissions. */
 export interface GroupChange {
   readonly joined: readonly string[];
   readonly left: readonly string[];
@@ -36,7 +36,7 @@ export function keepGroups(
   return { joined: [...present].filter((group) => !before.includes(group)), left };
 }
 
-/** Whether `keepGroups` would change nothing. */
+/** Returns true if `syncGroups` would change nothing. */
 export function hasGroups(state: StateView, userId: string, { groups, adminGroup }: ProvidedGroups): boolean {
   if (groups === null) return true;
   const present = new Set(groups);
@@ -49,7 +49,7 @@ export function hasGroups(state: StateView, userId: string, { groups, adminGroup
 
 const mostNamed = 10;
 
-/** Such as `, joined "operators"`; nothing for no change. */
+/** Returns a suffix such as `, joined "operators"`, or an empty string if nothing changed. */
 export function describeChange({ joined, left }: GroupChange): string {
   const parts = Object.entries({ joined, left }).filter(([, groups]) => groups.length > 0);
   return parts.map(([verb, groups]) => `, ${verb} ${listed(groups)}`).join('');
@@ -60,6 +60,6 @@ function listed(groups: readonly string[]): string {
   return [...named, ...(groups.length > mostNamed ? [`${groups.length - mostNamed} more`] : [])].join(', ');
 }
 
-/** Whether the session is still the one that the provider was asked about: who has signed in since is there. */
+/** Returns false if the user has signed in again since the check started, which makes the check's result stale. */
 export const isSameSession = (state: StateView, userId: string, askedAt: string): boolean =>
   state.of(providerSessions).get(userId)?.askedAt === askedAt;

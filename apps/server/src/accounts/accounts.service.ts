@@ -28,7 +28,7 @@ import type { ProvidedPerson } from './provider';
 import type { ProviderSessionEntity } from './provider-session.entity';
 import { providerSessions } from './provider-sessions.table';
 
-/** An account that somebody has signed in with, and whose address a user here has. */
+/** An SSO account that is not linked yet, but whose email address belongs to an existing user. */
 export type UnlinkedAccount = Pick<ProvidedPerson, 'issuer' | 'subject' | 'email'>;
 
 export interface ShortSessions {
@@ -53,11 +53,11 @@ export class AccountsService {
     @Inject(ENVIRONMENT) private readonly environment: Environment,
     keyring: Keyring,
   ) {
-    // What was encrypted before there were SECRETS_KEYS stays readable.
+    // The fallback decrypts tokens that were stored before SECRETS_KEYS was set.
     this.sealing = keyring.withFallback(new Sealing(sharedSecrets(environment)));
   }
 
-  /** Begins a login for a browser. Rejects `account-not-linked` if the address belongs to a user with a password. */
+  /** Starts a browser session. Rejects with `account-not-linked` if the email address belongs to a password user. */
   async signIn(person: ProvidedPerson, context: RequestContext): Promise<LoggedInDto> {
     await this.consensus.barrier(linearizable, context.deadline);
     const { issuer, subject, email, name, groups, refreshToken } = person;
@@ -86,7 +86,7 @@ export class AccountsService {
     return this.auth.begun(userId, token, context, { isBound: true });
   }
 
-  /** The refresh token of an earlier sign-in, if its checks have not failed; otherwise the empty string. */
+  /** Returns the refresh token from an earlier sign-in, or an empty string if its checks have failed. */
   #storedToken(issuer: string, subject: string): string {
     const { state } = this.consensus;
     const session = state.of(providerSessions).get(state.of(accounts).get(issuer, subject)?.userId ?? '');
@@ -106,7 +106,7 @@ export class AccountsService {
     };
   }
 
-  /** Whoever knows the password of the user may sign in with the account from now on. */
+  /** Links the SSO account to the existing user with the same email address, after verifying that user's password. */
   async link({ issuer, subject, email }: UnlinkedAccount, password: string, context: RequestContext): Promise<void> {
     await this.consensus.barrier(linearizable, context.deadline);
     const user = await this.credentials.check(email, password, context);
@@ -121,12 +121,12 @@ export class AccountsService {
     await this.consensus.executeAsSystem(nameAccount, { issuer, subject, name });
   }
 
-  /** Encrypts a refresh token of the provider, for the log. */
+  /** Encrypts a provider refresh token before it is written to the Raft log. */
   sealToken(refreshToken: string): string {
     return this.sealing.seal(refreshToken, tokenPurpose);
   }
 
-  /** Undefined if the key is gone with which the token was encrypted. */
+  /** Returns undefined if the token's encryption key is no longer configured. */
   openToken(sealed: string): string | undefined {
     return this.sealing.open(sealed, tokenPurpose);
   }

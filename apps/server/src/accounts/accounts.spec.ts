@@ -34,8 +34,8 @@ const countLogins = (): number => [...log.machine.state.of(refreshFamilies).list
 const groups = (): readonly string[] =>
   Array.from(log.machine.state.of(userGroups).list('byUser', ['ada']), ({ group }) => group);
 
-describe('an answer of the provider about a login that is no more the newest', () => {
-  it('neither ends the login, nor changes groups, nor replaces the token', () => {
+describe('a check result that predates the latest sign-in', () => {
+  it('does not end sessions, change groups or replace the refresh token', () => {
     signInAsAda();
     const about = { userId: 'ada', askedAt: session()?.askedAt ?? '' };
     signInAsAda({ groups: ['payments'] });
@@ -46,7 +46,7 @@ describe('an answer of the provider about a login that is no more the newest', (
   });
 });
 
-describe('somebody whom the provider refuses', () => {
+describe('a user rejected by the identity provider', () => {
   const refuse = (withTokens: boolean) =>
     log.run(refuseAccount, { userId: 'ada', askedAt: session()?.askedAt ?? '', withTokens });
   const aProgram = () =>
@@ -56,7 +56,7 @@ describe('somebody whom the provider refuses', () => {
       { actor: 'ada' },
     );
 
-  it('loses the logins first, and the tokens for programs with the second refusal', () => {
+  it('loses sessions on the first rejection and API tokens on the second', () => {
     signInAsAda();
     aProgram();
     refuse(false);
@@ -65,7 +65,7 @@ describe('somebody whom the provider refuses', () => {
     expect([session(), log.machine.state.of(tokens).size]).toEqual([undefined, 0]);
   });
 
-  it('is there again after signing in, also at a provider that gives no token this time', () => {
+  it('is restored by signing in, even if the provider issues no refresh token', () => {
     signInAsAda();
     refuse(false);
     signInAsAda({ token: null });
@@ -73,7 +73,7 @@ describe('somebody whom the provider refuses', () => {
   });
 });
 
-it('an account gets a user who was here before only with the password, and only one', () => {
+it('links an SSO account to an existing user only with the password, and to one user only', () => {
   const asStan = { subject: 'stan', email: 'stan@example.com' };
   expect(log.attempt(signIn, aSignIn(asStan))).toMatchObject({ code: 'account-not-linked' });
   const { issuer, subject } = aSignIn(asStan);
@@ -85,7 +85,7 @@ it('an account gets a user who was here before only with the password, and only 
   expect(signInAsAda(asStan)).toMatchObject({ userId: 'stan' });
 });
 
-it('the account of a deleted user makes no other user, and is theirs when they come back', () => {
+it('rejects the SSO account of a deleted user, and accepts it again once the user is restored', () => {
   signInAsAda();
   log.run(deleteUser, { userId: 'ada', ifMatch: null }, asRoot);
   expect(() => signInAsAda({ newUserId: 'another' })).toThrow('sign-in-refused');

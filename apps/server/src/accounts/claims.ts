@@ -2,7 +2,7 @@ import { reject } from '../common/problems/rejected';
 import type { RequiredClaims } from '../common/settings/provider-settings';
 import { normalizeEmail } from '../users/user.rules';
 
-/** What the provider says of somebody. Nothing in it is checked but its origin. */
+/** A user's claims from the identity provider. Their origin is verified, but their content is not validated. */
 export type Claims = Readonly<Record<string, unknown>>;
 
 const mostGroups = 1_000;
@@ -19,7 +19,7 @@ export function groupsIn(claims: Claims, claim: string): readonly string[] | nul
   return [value].flat().filter(isGroup).slice(0, mostGroups);
 }
 
-/** The first of these that the account lacks. A claim that is a list needs the value among others. */
+/** Returns the first required claim that the account lacks. A list claim matches if it contains the required value. */
 export const lackingClaim = (claims: Claims, required: RequiredClaims): RequiredClaims[number] | undefined =>
   required.find(([name, wanted]) => ![claims[name]].flat().some((value) => String(value) === wanted));
 
@@ -33,11 +33,14 @@ export function nameIn({ name }: Claims): string | null {
   return shown === '' ? null : shown;
 }
 
-/** The address need not be verified: an account is identified by its subject, and linking one takes the password. */
+/** The address need not be verified: accounts are identified by subject, and linking one requires the password. */
 export function emailIn(claims: Claims): string {
   const address = [claims['email'], claims['preferred_username'], claims['upn']].find(isAddress);
   return address === undefined
-    ? reject('sign-in-refused', 'The provider gives no e-mail address for the account. It needs the scope email.')
+    ? reject(
+        'sign-in-refused',
+        'The identity provider did not return an email address for this account. Allow the email scope for this client.',
+      )
     : normalizeEmail(address);
 }
 

@@ -22,8 +22,10 @@ export class LoginGrantsController {
   @Executes(grantLogin)
   @ApiOperation({
     operationId: 'grantLogin',
-    summary: 'Let a program log in as you',
-    description: 'The console asks you for this after `cg login`. Good for five minutes, and once.',
+    summary: 'Authorize a CLI login',
+    description:
+      'Authorizes a client to log in as you. The console calls this when you confirm a `cg login`. The grant ' +
+      'expires after five minutes and can be used once.',
   })
   @Writes(GrantedLoginDto, { takesIfMatch: false, problems: ['cluster-upgrading', 'code-used'] })
   grant(@Body() dto: GrantLoginDto, @Ctx() context: RequestContext) {
@@ -36,8 +38,10 @@ export class LoginGrantsController {
   @NoStore()
   @ApiOperation({
     operationId: 'takeLogin',
-    summary: 'Log in as whoever has allowed it',
-    description: 'A program asks until somebody has entered its code, or until the browser has brought `answer` back.',
+    summary: 'Exchange a login grant for tokens',
+    description:
+      'Returns tokens for the user who authorized the login. Poll this endpoint until the user has entered the ' +
+      'code, or call it once the browser has returned `answer`.',
   })
   @ApiResponse({ status: 200, type: LoggedInDto, description: 'OK' })
   @CredentialProblems('login-not-granted', 'cluster-upgrading')

@@ -6,20 +6,26 @@ export class GrantLoginDto {
   @ApiProperty({
     pattern: '^[0-9a-f]{15}$',
     example: '3f9a277bc10de44',
-    description: 'What the program shows: the first 15 hexadecimal digits of the SHA-256 of its secret.',
+    description: 'The code displayed by the client: the first 15 hexadecimal digits of the SHA-256 hash of its secret.',
   })
   @IsString()
-  @Matches(/^[0-9a-f]{15}$/, { message: 'must be the 15 digits and letters that the program shows' })
+  @Matches(/^[0-9a-f]{15}$/, { message: 'must be the 15-character code displayed by the CLI' })
   readonly code: string;
 
-  @ApiProperty({ ...nameSchema, example: "ada's laptop", description: 'Where the program runs, as it says.' })
+  @ApiProperty({
+    ...nameSchema,
+    example: "ada's laptop",
+    description: 'The name of the machine, as reported by the client.',
+  })
   @IsString()
   @MaxLength(200)
   readonly machine: string;
 
   @ApiPropertyOptional({
     default: false,
-    description: 'The browser is on the same machine and brings `answer` back, so the secret alone is not enough.',
+    description:
+      'Whether the browser runs on the same machine as the client. If true, the client must present `answer` as ' +
+      'well as its secret.',
   })
   @IsOptional()
   @IsBoolean()
@@ -31,7 +37,7 @@ export class GrantedLoginDto {
     type: String,
     nullable: true,
     example: null,
-    description: 'With `isLocal`: what the program needs too.',
+    description: 'The value that the browser must return to the client. Null unless `isLocal` is true.',
   })
   readonly answer: string | null;
 
@@ -45,7 +51,7 @@ export class TakeLoginDto {
   @Matches(/^[A-Za-z0-9_-]{43}$/, { message: 'must be 32 random bytes in base64url' })
   readonly secret: string;
 
-  @ApiPropertyOptional({ example: 'c2hvcnQ', description: 'What the browser has brought back.' })
+  @ApiPropertyOptional({ example: 'c2hvcnQ', description: 'The `answer` returned by the browser, for a local login.' })
   @IsOptional()
   @IsString()
   @MaxLength(100)

@@ -17,7 +17,7 @@ import { loginGrants } from './login-grants.table';
 const sha256 = (text: string): string => hash('sha256', text, 'hex');
 const codeLength = 15;
 
-/** How `cg` logs in without a password: the browser, where somebody is logged in, allows it. */
+/** Browser-based login for `cg`: a user who is signed in to the console authorizes the CLI, so it needs no password. */
 @Injectable()
 export class LoginGrants {
   constructor(
@@ -33,7 +33,7 @@ export class LoginGrants {
     return { answer, expiresAt };
   }
 
-  /** Programs ask again and again until somebody has allowed it, so a refusal reaches no log. */
+  /** The CLI polls until the login is authorized, so a missing grant is rejected without writing to the Raft log. */
   async exchange({ secret, answer }: TakeLoginDto, context: RequestContext): Promise<LoggedInDto> {
     await this.consensus.barrier(linearizable, context.deadline);
     const code = sha256(secret).slice(0, codeLength);

@@ -1,6 +1,6 @@
 import { Rejected } from '../common/problems/rejected';
 
-/** An error of `openid-client`, reduced to what callers decide on and log. It contains no tokens. */
+/** An `openid-client` error, reduced to the fields that callers inspect and log. It contains no tokens. */
 export interface ProviderFailure {
   readonly message: string;
   /** The OAuth error code, if the provider sent one. */
@@ -76,7 +76,7 @@ const hints = new Map([
   ['invalid_scope', 'Allow the scopes for this client, or set OIDC_SCOPES.'],
 ]);
 
-/** The problem that a user sees for a failed sign-in. The provider's description is only logged. */
+/** Builds the error shown to the user for a failed sign-in. The provider's description is only logged. */
 export function signInProblem({ message, error, isOutage }: ProviderFailure): Rejected {
   if (isOutage) return unavailableProblem(error ?? message);
   const hint = hints.get(error ?? '') ?? "The node's log has the details.";

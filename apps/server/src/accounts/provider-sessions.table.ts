@@ -4,7 +4,7 @@ import type { UserEntity } from '../users/user.entity';
 import { users } from '../users/users.table';
 import { ProviderSessionEntity } from './provider-session.entity';
 
-/** Belongs to one cluster: a copy of it must not renew the same tokens. */
+/** Specific to one cluster: a copy of the cluster must not use the same refresh tokens. */
 export const providerSessions = defineTable<ProviderSessionEntity>()({
   name: 'provider_sessions',
   entity: ProviderSessionEntity,

@@ -33,8 +33,8 @@ function answerWith(idToken: string | undefined, more: object = {}): void {
   openId.tokens = () => ({ body: { ...body, ...more } });
 }
 
-describe('somebody who comes back from the provider', () => {
-  it('is who the provider says', async () => {
+describe('completing a sign-in', () => {
+  it('returns the identity from the ID token', async () => {
     answerWith(openId.idToken(claims()), { refresh_token: 'refresh' });
     await expect(aProvider().finish(back, attempt)).resolves.toEqual({
       ...{ issuer: openId.issuer, subject: 'ada', email: 'ada@example.com', name: 'Ada' },
@@ -42,7 +42,7 @@ describe('somebody who comes back from the provider', () => {
     });
   });
 
-  it.each([-4, 4])('is let in although the clocks are %i minutes apart', async (minutes) => {
+  it.each([-4, 4])('tolerates a clock skew of %i minutes', async (minutes) => {
     const now = Math.floor(Date.now() / 1000) + minutes * minute;
     answerWith(openId.idToken(claims({ iat: now, nbf: now, exp: now + 1 })));
     await expect(aProvider().finish(back, attempt)).resolves.toMatchObject({ subject: 'ada' });
@@ -51,29 +51,29 @@ describe('somebody who comes back from the provider', () => {
   const now = Math.floor(Date.now() / 1000);
   it.each([
     ['for another client', { aud: 'another' }],
-    ['of another provider', { iss: 'https://login.example.com' }],
-    ['of another attempt', { nonce: 'another' }],
+    ['from another issuer', { iss: 'https://login.example.com' }],
+    ['from another attempt', { nonce: 'another' }],
     ['that has expired', { iat: now - 20 * minute, exp: now - 10 * minute }],
-  ])('is refused with a token %s', async (_what, wrong) => {
+  ])('rejects a token %s', async (_what, wrong) => {
     answerWith(openId.idToken(claims(wrong)));
     await expect(aProvider().finish(back, attempt)).rejects.toMatchObject({
       ...{ code: 'sign-in-refused', detail: { detail: expect.stringContaining('is not valid for this sign-in') } },
     });
   });
 
-  it('reads of clocks that differ by more than five minutes', async () => {
+  it('reports a clock skew of more than five minutes', async () => {
     answerWith(openId.idToken(claims({ iat: now - 61 * minute, exp: now - 60 * minute })));
     await expect(aProvider().finish(back, attempt)).rejects.toMatchObject({
       detail: { detail: expect.stringContaining("its clock differs from this node's") },
     });
   });
 
-  it('is refused with a token that somebody else has signed', async () => {
+  it('rejects a token signed with an unknown key', async () => {
     answerWith(openId.idToken(claims(), { isForged: true }));
     await expect(aProvider().finish(back, attempt)).rejects.toMatchObject({ code: 'sign-in-refused' });
   });
 
-  it('is not asked after at a provider that calls itself another', async () => {
+  it('fails if discovery returns a different issuer', async () => {
     openId.metadata = { issuer: 'https://login.example.com' };
     answerWith(openId.idToken(claims()));
     await expect(aProvider().finish(back, attempt)).rejects.toMatchObject({
@@ -85,7 +85,7 @@ describe('somebody who comes back from the provider', () => {
     openId.metadata = {};
   });
 
-  it('reads which address has answered what, if nobody provides accounts there', async () => {
+  it('reports the URL and status code if there is no discovery document', async () => {
     const oidcIssuer = `${openId.issuer}/realms/misspelt`;
     const answer = `404 from ${oidcIssuer}/.well-known/openid-configuration`;
     await expect(aProvider({ oidcIssuer }).begin('/console/')).rejects.toMatchObject({
@@ -93,24 +93,24 @@ describe('somebody who comes back from the provider', () => {
     });
   });
 
-  it('is refused without a claim that every account needs, which may be in a list or only in what is asked for', async () => {
+  it('enforces required claims, including list claims and claims that only userinfo returns', async () => {
     const provider = aProvider({ oidcRequire: [['department', 'shop']] });
     answerWith(openId.idToken(claims()));
     openId.userinfo = { sub: 'ada', department: ['bank', 'shop'] };
     await expect(provider.finish(back, attempt)).resolves.toMatchObject({ subject: 'ada' });
     openId.userinfo = { sub: 'ada', department: 'bank' };
     await expect(provider.finish(back, attempt)).rejects.toMatchObject({
-      detail: { detail: 'Accounts need the claim department with the value shop here.' },
+      detail: { detail: 'Your account must have the claim department with the value shop to sign in.' },
     });
   });
 
-  it('is told to come again when the provider fails', async () => {
+  it('reports the provider as unavailable if the token endpoint fails', async () => {
     openId.tokens = () => ({ status: 502, body: {} });
     await expect(aProvider().finish(back, attempt)).rejects.toMatchObject({ code: 'provider-away' });
   });
 });
 
-describe('a renewal', () => {
+describe('an account check', () => {
   const renew = (more?: Parameters<typeof aProvider>[0]) => aProvider(more).renew('refresh');
   beforeEach(() => (openId.userinfo = { sub: 'ada', email: 'ada@example.com' }));
   afterEach(() => {
@@ -124,14 +124,14 @@ describe('a renewal', () => {
     await expect(renew()).resolves.toEqual({ outcome: 'confirmed', groups: ['payments'], refreshToken: 'refresh' });
   });
 
-  it('takes a missing groups claim for no groups only if there is an ID token', async () => {
+  it('treats a missing groups claim as no groups only if there is an ID token', async () => {
     answerWith(undefined, { refresh_token: 'next' });
     await expect(renew()).resolves.toEqual({ outcome: 'confirmed', groups: null, refreshToken: 'next' });
     answerWith(openId.idToken(claims({ groups: undefined })));
     await expect(renew()).resolves.toMatchObject({ outcome: 'confirmed', groups: [] });
   });
 
-  it('is rejected by invalid_grant, and by a required claim that has changed or is gone', async () => {
+  it('rejects the account on invalid_grant, or if a required claim has changed or is missing', async () => {
     openId.tokens = () => ({ status: 400, body: { error: 'invalid_grant' } });
     await expect(renew()).resolves.toMatchObject({ outcome: 'rejected' });
     for (const hd of ['elsewhere.example', undefined]) {
@@ -152,7 +152,7 @@ describe('a renewal', () => {
     [500, 'invalid_request', false],
     [400, 'invalid_request', false],
     [400, 'interaction_required', false],
-  ])('fails on status %i with %s; an outage: %s', async (status, error, isOutage) => {
+  ])('fails on status %i with error %s (outage: %s)', async (status, error, isOutage) => {
     openId.tokens = () => ({ status, body: { error } });
     await expect(renew()).resolves.toMatchObject({ outcome: 'failed', failure: { error, isOutage } });
   });
@@ -183,7 +183,7 @@ describe('a renewal', () => {
     await expect(renew()).resolves.toMatchObject({ outcome: 'confirmed', groups, areGroupsUnreadable: false });
   });
 
-  it('does not take a 404 or another issuer in discovery for an outage', async () => {
+  it('does not treat a 404 or a different issuer in discovery as an outage', async () => {
     openId.metadata = { issuer: 'https://login.example.com' };
     for (const settings of [{}, { oidcIssuer: `${openId.issuer}/realms/misspelt` }]) {
       await expect(renew(settings)).resolves.toMatchObject({ outcome: 'failed', failure: { isOutage: false } });
@@ -191,7 +191,7 @@ describe('a renewal', () => {
     }
   });
 
-  it('takes a 503 in discovery for an outage', async () => {
+  it('treats a 503 in discovery as an outage', async () => {
     openId.unavailablePath = '/.well-known/openid-configuration';
     await expect(renew()).resolves.toMatchObject({ outcome: 'failed', failure: { isOutage: true } });
   });

@@ -9,22 +9,22 @@ import { emailIn, groupsIn, lackingClaim, nameIn } from './claims';
 import type { ProviderFailure } from './provider-errors';
 import { describeFailure, signInProblem, unavailableProblem } from './provider-errors';
 
-/** What a browser keeps between leaving for the provider and coming back. */
+/** The state that the browser keeps while it is redirected to the identity provider and back. */
 export interface Attempt {
   readonly state: string;
   readonly nonce: string;
   readonly verifier: string;
-  /** Where in the console to go on. */
+  /** The console path to return to after signing in. */
   readonly to: string;
 }
 
-/** Somebody whom the provider has named. */
+/** A user identity verified by the identity provider. */
 export interface ProvidedPerson {
   readonly issuer: string;
   readonly subject: string;
   readonly email: string;
   readonly name: string | null;
-  /** Null if they are unknown. */
+  /** Null if the groups are unknown. */
   readonly groups: readonly string[] | null;
   readonly refreshToken: string | null;
 }
@@ -34,7 +34,7 @@ export type Renewal =
   | {
       readonly outcome: 'confirmed';
       readonly refreshToken: string;
-      /** Null if they are unknown. */
+      /** Null if the groups are unknown. */
       readonly groups: readonly string[] | null;
       /** Set if the account exists, but its claims could not be read. */
       readonly failure?: ProviderFailure;
@@ -44,7 +44,7 @@ export type Renewal =
   | { readonly outcome: 'failed'; readonly refreshToken: string; readonly failure: ProviderFailure }
   | { readonly outcome: 'rejected'; readonly failure: ProviderFailure };
 
-/** Where the provider sends people back to, below PUBLIC_URL. */
+/** The path of the OIDC redirect URI, relative to PUBLIC_URL. */
 export const callbackPath = '/console/session/callback';
 
 type Settings = Pick<
@@ -83,8 +83,8 @@ export class Provider {
   }
 
   /**
-   * Returns the authorization URL, and the state that the browser has to keep. `consentOf` is the email address of a
-   * user to prompt for consent, without which a provider may withhold the refresh token (OIDC Core, section 11).
+   * Returns the authorization URL and the state that the browser must keep. `consentEmail` prompts that user for
+   * consent, without which a provider may withhold the refresh token (OIDC Core, section 11).
    */
   async begin(to: string, consentOf?: string): Promise<{ readonly url: URL; readonly attempt: Attempt }> {
     const { client, configuration } = await this.#connect().catch(rejectUnavailable);
@@ -104,7 +104,7 @@ export class Provider {
     return { url, attempt: { state, nonce, verifier, to } };
   }
 
-  /** `query`: with which the provider has sent the browser back. Rejects `sign-in-refused` and `provider-away`. */
+  /** Completes a sign-in from the query string of the callback. Rejects with `sign-in-refused` or `provider-away`. */
   async finish(query: string, { state, nonce, verifier }: Attempt): Promise<ProvidedPerson> {
     const connection = await this.#connect().catch(rejectUnavailable);
     const url = new URL(`${this.settings.publicUrl}${callbackPath}${query}`);
@@ -115,7 +115,8 @@ export class Provider {
     const idToken = tokens.claims() ?? reject('sign-in-refused', 'The identity provider returned no ID token.');
     const claims = await this.#withUserInfo(connection, tokens.access_token, idToken).catch(this.#rejectSignIn);
     const [name, wanted] = lackingClaim(claims, this.settings.oidcRequire ?? []) ?? [];
-    if (name !== undefined) reject('sign-in-refused', `Accounts need the claim ${name} with the value ${wanted} here.`);
+    if (name !== undefined)
+      reject('sign-in-refused', `Your account must have the claim ${name} with the value ${wanted} to sign in.`);
     return {
       issuer: idToken.iss,
       subject: idToken.sub,
@@ -172,7 +173,10 @@ export class Provider {
     return { groups: areGroupsUnreadable ? null : groups, areGroupsUnreadable };
   }
 
-  /** Providers omit a claim that has no value. But without an ID token, a missing claim may just be one of that token. */
+  /**
+   * Providers omit empty claims. Without an ID token, though, a missing claim is unknown, because it may appear only in
+   * ID tokens.
+   */
   #evaluate(claims: Claims, hasIdToken: boolean, refreshToken: string): Renewal {
     const { oidcGroupsClaim, oidcRequire } = this.settings;
     const isKnown = (name: string): boolean =>
@@ -180,7 +184,7 @@ export class Provider {
     const required = (oidcRequire ?? []).filter(([name]) => !signInClaims.has(name) && isKnown(name));
     const lacking = lackingClaim(claims, required);
     if (lacking) {
-      const message = `the account no longer has ${lacking.join('=')}, which OIDC_REQUIRE demands`;
+      const message = `the account no longer has the claim ${lacking.join('=')} required by OIDC_REQUIRE`;
       return { outcome: 'rejected', failure: { message, isOutage: false } };
     }
     const groups = isKnown(oidcGroupsClaim) ? groupsIn(claims, oidcGroupsClaim) : null;
@@ -200,7 +204,7 @@ export class Provider {
     const { oidcIssuer, oidcClientId, oidcClientSecret } = this.settings;
     const issuer = new URL(oidcIssuer ?? '');
     const isPlain = issuer.protocol === 'http:';
-    // Signatures are checked although the tokens come over TLS, which a proxy may end.
+    // Verify signatures even though tokens arrive over TLS, because a proxy may terminate it.
     const execute = [client.enableNonRepudiationChecks, ...(isPlain ? [client.allowInsecureRequests] : [])];
     const metadata = { [client.clockTolerance]: toleratedSeconds };
     // The body is preferred, because providers disagree on how to decode a secret in a Basic header.

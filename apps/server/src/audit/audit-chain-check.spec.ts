@@ -31,7 +31,7 @@ function chainOf(indexes: readonly number[]): { records: AuditRecordEntity[]; he
   return { records, head };
 }
 
-// Not every log index has a record: a leader's first entry has none.
+// Some log indexes have no record, such as a leader's first entry.
 const indexes = [2, 3, 4, 7, 8, 9];
 const { records, head } = chainOf(indexes);
 
@@ -45,15 +45,15 @@ const changed = (index: number, change: (record: AuditRecordEntity) => AuditReco
   records.map((record) => (record.index === index ? change(record) : record));
 
 describe('AuditChainCheck', () => {
-  it('finds nothing wrong with a chain that ends at the head', () => {
+  it('accepts a chain that ends at the head', () => {
     expect(verify(records)).toBeNull();
   });
 
-  it('finds nothing wrong with no records where there is no head', () => {
+  it('accepts an empty chain', () => {
     expect(new AuditChainCheck(firstAuditHead).end(null)).toBeNull();
   });
 
-  it('counts the records that it found good', () => {
+  it('counts only valid records', () => {
     const check = new AuditChainCheck(head);
     check.follow(records.slice(0, 4));
     expect(check.checked).toBe(4);
@@ -62,36 +62,36 @@ describe('AuditChainCheck', () => {
   });
 
   it.each(Object.keys(unchained(7)).filter((column) => column !== 'index'))(
-    'names the record whose %s was changed',
+    'reports a record whose %s was modified',
     (column) => {
       const broken = verify(
         changed(7, (record) => ({ ...record, [column]: column.startsWith('version') ? 999 : 'forged' })),
       );
-      expect(broken).toEqual({ index: 7, reason: expect.stringContaining('the record was changed') });
+      expect(broken).toEqual({ index: 7, reason: expect.stringContaining('the record was modified') });
     },
   );
 
-  it('names the record after one that was changed together with its hash', () => {
+  it('reports the successor of a record that was modified and rehashed', () => {
     const broken = verify(
       changed(7, (record) => {
         const forged = { ...record, summary: 'nothing happened' };
         return { ...forged, hash: auditHash(forged, forged.previousHash) };
       }),
     );
-    expect(broken).toEqual({ index: 8, reason: expect.stringContaining('not the hash of record 7') });
+    expect(broken).toEqual({ index: 8, reason: expect.stringContaining('does not match the hash of record 7') });
   });
 
-  it('names the head when it was changed together with its hash', () => {
+  it('reports the head if it was modified and rehashed', () => {
     const broken = verify(
       changed(9, (record) => {
         const forged = { ...record, outcome: 'applied' as const, code: null };
         return { ...forged, hash: auditHash(forged, forged.previousHash) };
       }),
     );
-    expect(broken).toEqual({ index: 9, reason: expect.stringContaining('not that of the replicated head') });
+    expect(broken).toEqual({ index: 9, reason: expect.stringContaining('does not match the replicated head') });
   });
 
-  it('names the head when the whole chain was written anew', () => {
+  it('reports the head if the whole chain was rewritten', () => {
     const forged: AuditRecordEntity[] = [];
     let last = firstAuditHead;
     for (const { previousHash: _before, hash: _own, ...record } of records) {
@@ -99,33 +99,39 @@ describe('AuditChainCheck', () => {
       forged.push(next);
       last = { index: next.index, hash: next.hash };
     }
-    expect(verify(forged)).toEqual({ index: 9, reason: expect.stringContaining('not that of the replicated head') });
+    expect(verify(forged)).toEqual({ index: 9, reason: expect.stringContaining('does not match the replicated head') });
   });
 
-  it('names the record after one that was deleted', () => {
-    expect(verify(without(4))).toEqual({ index: 7, reason: expect.stringContaining('not the hash of record 3') });
+  it('reports the successor of a deleted record', () => {
+    expect(verify(without(4))).toEqual({
+      index: 7,
+      reason: expect.stringContaining('does not match the hash of record 3'),
+    });
   });
 
-  it('names the first record that is left when the first was deleted', () => {
-    expect(verify(without(2))).toEqual({ index: 3, reason: expect.stringContaining('not that of a first record') });
+  it('reports the oldest remaining record if the first was deleted', () => {
+    expect(verify(without(2))).toEqual({ index: 3, reason: expect.stringContaining('is not the initial hash') });
   });
 
-  it('names the head when the last record was deleted', () => {
+  it('reports the head if the last record was deleted', () => {
     expect(verify(without(9))).toEqual({ index: 9, reason: expect.stringContaining('missing') });
   });
 
-  it('names the head when every record was deleted', () => {
+  it('reports the head if all records were deleted', () => {
     expect(verify([])).toEqual({ index: 9, reason: expect.stringContaining('missing') });
   });
 
-  it('names the record after one that was added with a right hash', () => {
+  it('reports the successor of an inserted record that has a valid hash', () => {
     const before = records[2];
     const added = chainAuditRecord(unchained(5), { index: 4, hash: before?.hash ?? '' });
     const stored = [...records.slice(0, 3), added, ...records.slice(3)];
-    expect(verify(stored)).toEqual({ index: 7, reason: expect.stringContaining('not the hash of record 5') });
+    expect(verify(stored)).toEqual({
+      index: 7,
+      reason: expect.stringContaining('does not match the hash of record 5'),
+    });
   });
 
-  it('names a record beyond the head', () => {
+  it('reports a record beyond the head', () => {
     expect(verify(records, 12)).toEqual({ index: 12, reason: expect.stringContaining('beyond') });
   });
 });

@@ -9,14 +9,14 @@ export interface BrokenLink {
 }
 
 /**
- * Verifies the chain from its first record to the head in the replicated state. Takes the records in the order of their
- * index.
+ * Verifies the hash chain from the first record to the head in the replicated state. Records must be passed in index
+ * order.
  */
 export class AuditChainCheck {
   #last = firstAuditHead;
   #checked = 0;
 
-  /** `sealOf` returns the hash that a record contains of other rows, if it has any. */
+  /** `sealOf` returns the hash of the changeset rows that a record covers, if it covers any. */
   constructor(
     private readonly head: AuditHead,
     private readonly sealOf: SealedHistory['sealOf'] = () => undefined,
@@ -28,15 +28,15 @@ export class AuditChainCheck {
   }
 
   /**
-   * Returns the first broken link among these records, which continue those given before. `hashes` has the hashes of
-   * the stored rows that these records cover, by index.
+   * Verifies the next batch of records and returns the first broken link. `hashes` holds the hashes of the stored
+   * changeset rows that the batch covers, by log index.
    */
   follow(records: Iterable<AuditRecordEntity>, hashes: ReadonlyMap<number, string> = new Map()): BrokenLink | null {
     const left = new Set(hashes.keys());
     for (const record of records) {
       const [stray = Infinity] = left;
       if (stray < record.index)
-        return { index: stray, reason: 'rows of a changeset have no record: no command wrote them' };
+        return { index: stray, reason: 'changeset rows have no audit record, so no command wrote them' };
       left.delete(record.index);
       const reason = this.#fault(record) ?? this.#faultOfRows(record, hashes.get(record.index));
       if (reason !== null) return { index: record.index, reason };
@@ -46,32 +46,35 @@ export class AuditChainCheck {
     return null;
   }
 
-  /** Checks that the last record is the head. `beyond` is the index of a stored record without a log entry. */
+  /**
+   * Checks that the last record is the head. `indexBeyondHead` is the index of a stored record that has no log entry.
+   */
   end(beyond: number | null): BrokenLink | null {
     if (this.#last.index !== this.head.index) {
-      const reason = `the record is missing: the replicated head names it, but the last one stored before is ${this.#last.index}`;
+      const reason = `the record is missing: it is the replicated head, but the last stored record before it is ${this.#last.index}`;
       return { index: this.head.index, reason };
     }
     if (beyond === null) return null;
-    return { index: beyond, reason: 'the record lies beyond the replicated head: no command wrote it' };
+    return { index: beyond, reason: 'the record is beyond the replicated head, so no command wrote it' };
   }
 
   #faultOfRows(record: AuditRecordEntity, stored: string | undefined): string | null {
     return this.sealOf(record) === stored
       ? null
-      : 'the rows of its changeset are not those that it holds the hash of: one was changed, added or removed';
+      : 'the changeset rows do not match the hash in the record: a row was modified, added or removed';
   }
 
   #fault(record: AuditRecordEntity): string | null {
     if (record.previousHash !== this.#last.hash) {
       return this.#last === firstAuditHead
-        ? 'its previousHash is not that of a first record: records before it are missing, or it was changed'
-        : `its previousHash is not the hash of record ${this.#last.index}: one of the two was changed, or a record between them was added or removed`;
+        ? 'previousHash is not the initial hash: earlier records are missing, or the record was modified'
+        : `previousHash does not match the hash of record ${this.#last.index}: one of the two was modified, or a ` +
+            'record between them was added or removed';
     }
     if (auditHash(record, record.previousHash) !== record.hash)
-      return 'its hash is not the hash of its columns: the record was changed';
+      return "the hash does not match the record's columns: the record was modified";
     if (record.index === this.head.index && record.hash !== this.head.hash)
-      return 'its hash is not that of the replicated head: the record was changed together with its hash';
+      return 'the hash does not match the replicated head: the record was modified and rehashed';
     return null;
   }
 }

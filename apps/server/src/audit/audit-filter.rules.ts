@@ -5,7 +5,10 @@ import type { AuditQuery } from './audit.dto';
 import type { NamedConfig } from './config-trail';
 import type { Moment } from './rfc3339';
 
-/** The names under which commands of this filter are recorded: the one given, or all released versions of its types. */
+/**
+ * Expands a command filter to the names used in audit records: the filter itself if it has a version, otherwise all
+ * released versions of the matching types.
+ */
 export function recordedNames(
   filter: string,
   commands: readonly Pick<CommandDefinition, 'type' | 'version'>[],
@@ -16,7 +19,7 @@ export function recordedNames(
 
 const isOf = (filter: string, type: string): boolean => type === filter || type.startsWith(`${filter}.`);
 
-/** A mistyped command would find nothing, and look as if nothing had happened. */
+/** Rejects an unknown command, because a typo would otherwise look like an empty audit log. */
 export function requireKnownCommand(
   filter: string | undefined,
   commands: readonly Pick<CommandDefinition, 'type' | 'version'>[],
@@ -30,7 +33,7 @@ export function requireKnownCommand(
   reject('validation-failed', { errors: [{ parameter: 'command', message }] });
 }
 
-/** For the same reason as a mistyped command. */
+/** Rejects an unknown config key, because a typo would otherwise look like an empty audit log. */
 export function requireKnownConfig(
   { projectId, configKey: key }: Pick<AuditQuery, 'projectId' | 'configKey'>,
   mayHaveRecords: (config: NamedConfig) => boolean,
@@ -43,13 +46,16 @@ export function requireKnownConfig(
   reject('validation-failed', { errors: [{ parameter: 'configKey', message }] });
 }
 
-/** Records carry whole milliseconds since 1970; PostgreSQL knows no year 0, and JavaScript writes years past 9999 longer. */
+/**
+ * The end of the year 9999. Bounds are clamped because PostgreSQL has no year 0 and JavaScript formats later years
+ * differently. Records are never older than 1970.
+ */
 const latestMs = 253_402_300_799_999;
 
 const storable = (epochMs: number): string => new Date(Math.min(Math.max(epochMs, -1), latestMs)).toISOString();
 
-/** The first whole millisecond at or after the moment. */
+/** Rounds up to a whole millisecond. */
 export const notBefore = ({ epochMs, nanoseconds }: Moment): string => storable(epochMs + (nanoseconds > 0 ? 1 : 0));
 
-/** The last whole millisecond at or before the moment. */
+/** Rounds down to a whole millisecond. */
 export const notAfter = ({ epochMs }: Moment): string => storable(epochMs);

@@ -10,7 +10,7 @@ import { AuditRecordEntity } from '../consensus/audit-record.entity';
 import type { CommandRegistry } from '../consensus/command.registry';
 import { AuditVerification } from './audit-verification';
 
-describe('the verification of audit records', () => {
+describe('AuditVerification', () => {
   let trail: StoredTrail;
   let dataSource: DataSource;
   let stub: StoredTrail['stub'];
@@ -25,7 +25,7 @@ describe('the verification of audit records', () => {
 
   const verify = () => verification.verify(Deadline.after(30_000), () => true);
 
-  /** Verifies after statements that are then undone. */
+  /** Runs the statements, verifies the chain, and then restores the table. */
   async function verifyAfter(...statements: readonly string[]) {
     const backup = await dataSource.query<object[]>('SELECT * FROM audit_records');
     try {
@@ -48,12 +48,12 @@ describe('the verification of audit records', () => {
     firstBroken: null,
   });
 
-  it('finds an untouched chain valid', async () => expect(await verify()).toEqual(good()));
+  it('reports an untouched chain as valid', async () => expect(await verify()).toEqual(good()));
 
   it.each<[string, number, readonly string[]]>([
     ['a changed row', 1700, ["UPDATE audit_records SET summary = 'nothing happened' WHERE index = 1700"]],
     ['a changed time', 1700, ["UPDATE audit_records SET at = at + interval '1 second' WHERE index = 1700"]],
-    ['a time that no clock tells', 1700, ["UPDATE audit_records SET at = 'infinity' WHERE index = 1700"]],
+    ['an infinite timestamp', 1700, ["UPDATE audit_records SET at = 'infinity' WHERE index = 1700"]],
     ['a row that was moved', 1701, ['UPDATE audit_records SET index = 999999 WHERE index = 1700']],
     ['a deleted row', 1701, ['DELETE FROM audit_records WHERE index = 1700']],
     ['deleted first rows', 1001, ['DELETE FROM audit_records WHERE index <= 1000']],
@@ -73,7 +73,7 @@ describe('the verification of audit records', () => {
         `INSERT INTO audit_records SELECT ${newestRecord + 1}, at, actor_id, request_id, command, subject_type, subject_id, project_id, outcome, code, summary, version_before, version_after, previous_hash, hash FROM audit_records WHERE index = 9`,
       ],
     ],
-  ])('names %s', async (_name, index, statements) => {
+  ])('detects %s', async (_name, index, statements) => {
     expect(await verifyAfter(...statements)).toMatchObject({
       valid: false,
       firstBroken: { index, reason: expect.any(String) },
@@ -82,7 +82,7 @@ describe('the verification of audit records', () => {
     expect(await verify()).toEqual(good());
   });
 
-  it('names a row beyond the head although the stored head was changed with it', async () => {
+  it('detects a row beyond the head even if the stored head was changed to match', async () => {
     const forged = chainAuditRecord(recordAt(newestRecord + 1), stub.auditHead);
     await dataSource.getRepository(AuditRecordEntity).insert(forged);
     await dataSource.query('UPDATE raft_meta SET audit_head_index = $1, audit_head_hash = $2', [
@@ -95,7 +95,7 @@ describe('the verification of audit records', () => {
     expect(found.firstBroken).toMatchObject({ index: newestRecord + 1 });
   });
 
-  it('leaves records to the next time that came after the head was read', async () => {
+  it('ignores records written after the head was read', async () => {
     const { auditHead, appliedIndex } = stub;
     const newer = chainAuditRecord(recordAt(newestRecord + 1), auditHead);
     stub.waitForFlush = async () => {
@@ -110,7 +110,7 @@ describe('the verification of audit records', () => {
     expect(found).toEqual(good());
   });
 
-  it('does not take a database that lost its newest commits in a crash for a broken chain', async () => {
+  it('does not report a broken chain if the database lost its latest commits in a crash', async () => {
     await dataSource.query('UPDATE raft_meta SET applied_index = 100');
     const outcome = await verification.verify(Deadline.after(2_000), () => true).catch((error: unknown) => error);
     await dataSource.query('UPDATE raft_meta SET applied_index = $1', [newestRecord + 2]);
@@ -118,12 +118,12 @@ describe('the verification of audit records', () => {
     expect(outcome).toMatchObject({ code: 'not-ready' });
   });
 
-  it('goes on behind its deadline while its caller waits, and leaves no transaction behind', async () => {
+  it('runs past its deadline while the caller is connected, and leaves no transaction open', async () => {
     const isWanted = jest.fn(() => false).mockReturnValueOnce(true);
     await expect(verification.verify(Deadline.after(0), isWanted)).rejects.toMatchObject({ code: 'timeout' });
     expect(isWanted).toHaveBeenCalledTimes(2);
     expect(await verify()).toEqual(good());
-    // A transaction whose caller has been told ends a moment later.
+    // The transaction ends shortly after the caller gets its result.
     await eventually('no transaction is open', async () => {
       const open = await dataSource.query<object[]>(
         "SELECT 1 FROM pg_stat_activity WHERE datname = current_database() AND state LIKE 'idle in transaction%'",
@@ -132,7 +132,7 @@ describe('the verification of audit records', () => {
     });
   });
 
-  it('answers several at once, each with the whole chain', async () => {
+  it('verifies the whole chain for each of several concurrent requests', async () => {
     expect(await Promise.all([verify(), verify(), verify()])).toEqual([good(), good(), good()]);
   });
 });

@@ -14,14 +14,18 @@ import type { BrokenLink } from './audit-chain-check';
 import { AuditChainCheck } from './audit-chain-check';
 import type { AuditVerificationDto } from './audit.dto';
 
-/** Hashing this many takes a few milliseconds; other requests run between two chunks. */
+/** Hashing a chunk takes a few milliseconds. Other requests run between chunks. */
 const chunkLength = 1_000;
 /** Lower than any index, so that a forged record before the first one is found too. */
 const beforeAll = '-9223372036854775808';
 
 @Injectable()
 export class AuditVerification {
-  readonly #queue = new BoundedQueue({ running: 1, waiting: 8, detail: 'Too many verifications are waiting.' });
+  readonly #queue = new BoundedQueue({
+    running: 1,
+    waiting: 8,
+    detail: 'Too many audit log verifications are queued. Try again later.',
+  });
 
   constructor(
     private readonly consensus: ConsensusService,
@@ -30,22 +34,23 @@ export class AuditVerification {
   ) {}
 
   /**
-   * Runs one verification at a time, because each holds a connection and a transaction while it reads. The trail only
-   * grows, so the deadline applies only to the start; the verification continues while `isWanted`.
+   * Runs one verification at a time, because each holds a connection and a transaction. The audit log grows without
+   * bound, so the deadline applies only to the start. After that, verification continues while `isCallerWaiting`
+   * returns true.
    */
   async verify(deadline: Deadline, isWanted: () => boolean): Promise<AuditVerificationDto> {
     return this.#queue.run(() => this.#verify(deadline, isWanted), deadline);
   }
 
   async #verify(deadline: Deadline, isWanted: () => boolean): Promise<AuditVerificationDto> {
-    // Reads the head before the rows: records after it are left to a later verification.
+    // Read the head before the rows. Newer records are left for a later verification.
     const head = this.consensus.auditHead;
     const { sealedHistory } = this.registry;
     const check = new AuditChainCheck(head, (record) => sealedHistory?.sealOf(record));
     const firstBroken = await this.history.at(head.index, deadline, async (transaction) => {
       const storedHead = await storedHeadOf(transaction);
-      // The state is never behind its database, so the head in memory is a bound that cannot be forged together with
-      // the rows.
+      // The in-memory state is never behind the database, so its head is an upper bound that cannot be forged along
+      // with the rows.
       const newest = Math.min(storedHead, this.consensus.auditHead.index);
       return (
         (await follow(transaction, head, check, isWanted, sealedHistory)) ??
@@ -84,7 +89,9 @@ async function follow(
   return null;
 }
 
-/** An impossible value, such as an infinite time, stays as it is: the hash will not match. */
+/**
+ * Passes an invalid value, such as an infinite timestamp, through unparsed, so that it is reported as a hash mismatch.
+ */
 const reader = (toRow: (row: Record<string, unknown>) => object) => (row: Record<string, unknown>) => {
   try {
     return toRow(row) as AuditRecordEntity;
@@ -98,7 +105,7 @@ async function storedHeadOf(transaction: EntityManager): Promise<number> {
   return Number(meta?.audit_head_index ?? 0);
 }
 
-/** A record that no command can have written. */
+/** Returns the index of the first record after `newest`, which no command can have written. */
 async function beyond(transaction: EntityManager, newest: number): Promise<number | null> {
   const text = 'SELECT index FROM audit_records WHERE index > $1 ORDER BY index LIMIT 1';
   const [record] = await transaction.query<{ index: string }[]>(text, [newest]);

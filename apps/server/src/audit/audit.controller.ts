@@ -25,9 +25,10 @@ export class AuditController {
   @Requires(auditReader)
   @ApiOperation({
     operationId: 'listAuditRecords',
-    summary: 'Who changed what',
+    summary: 'List audit records',
     description:
-      'One record for each command, rejected ones too, newest first. System administrators see all of them; a project administrator sees a project, named with `projectId`.',
+      'Returns one record per command, including rejected commands, newest first. System administrators can read ' +
+      'all records. Project administrators can read the records of the project given in `projectId`.',
   })
   @Reads(PageOf(AuditDto), { list: true, problems: ['forbidden', 'project-not-found'] })
   list(@Query() query: AuditQuery, @Ctx() context: RequestContext) {
@@ -39,9 +40,11 @@ export class AuditController {
   @Requires(auditVerifier)
   @ApiOperation({
     operationId: 'verifyAudit',
-    summary: 'Check the chain of audit records',
+    summary: 'Verify the audit log',
     description:
-      "Computes every hash again, from the first record on, and compares the last with the head in the replicated state, so that changed, added and deleted rows all show. Reads this node's own database. It takes as long as the trail needs, REQUEST_TIMEOUT or not. System administrators only.",
+      'Recomputes the hash chain from the first record and compares the result with the head in the replicated ' +
+      'state. This detects modified, inserted and deleted rows in the database of the node that handles the ' +
+      'request. REQUEST_TIMEOUT does not limit how long verification takes. System administrators only.',
   })
   @Reads(AuditVerificationDto, { list: true, problems: ['forbidden'] })
   verify(

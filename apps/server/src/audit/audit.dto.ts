@@ -4,7 +4,7 @@ import { PageQuery } from '../common/http/page';
 import { IsMoment } from './is-moment';
 
 export class AuditQuery extends PageQuery {
-  @ApiPropertyOptional({ description: 'Only records of this project. Project administrators must give it.' })
+  @ApiPropertyOptional({ description: 'Filter by project. Required for project administrators.' })
   @IsOptional()
   @IsString()
   @MaxLength(200)
@@ -12,7 +12,7 @@ export class AuditQuery extends PageQuery {
 
   @ApiPropertyOptional({
     enum: ['environments'],
-    description: 'With this, records of the environments of `projectId` too, as far as you may read their trail.',
+    description: 'Also return records from the environments of `projectId` whose audit log you can read.',
   })
   @IsOptional()
   @IsIn(['environments'])
@@ -22,14 +22,15 @@ export class AuditQuery extends PageQuery {
     maxLength: 255,
     example: 'database.primary',
     description:
-      'Only what was done to the config with this key, also as part of a changeset, a promotion or an import, and what was refused to be done to it alone. Needs `projectId`.',
+      'Filter by config key. Includes changes made through a changeset, promotion or import, and rejected ' +
+      'commands that targeted only this config. Requires `projectId`.',
   })
   @IsOptional()
   @IsString()
   @MaxLength(255)
   readonly configKey?: string;
 
-  @ApiPropertyOptional({ description: 'Only what this user asked for: the id, or the e-mail address.' })
+  @ApiPropertyOptional({ description: 'Filter by user ID or email address.' })
   @IsOptional()
   @IsString()
   @MaxLength(200)
@@ -37,7 +38,7 @@ export class AuditQuery extends PageQuery {
 
   @ApiPropertyOptional({
     description:
-      'Only commands of this type, with a version (`config.update@1`) or in any version, or all that begin alike (`config`).',
+      'Filter by command: a type and version (`config.update@1`), a type (`config.update`), or a prefix (`config`).',
     example: 'config.update',
   })
   @IsOptional()
@@ -45,12 +46,15 @@ export class AuditQuery extends PageQuery {
   @MaxLength(200)
   readonly command?: string;
 
-  @ApiPropertyOptional({ format: 'date-time', description: 'At or after this time (RFC 3339).' })
+  @ApiPropertyOptional({ format: 'date-time', description: 'Return records created at or after this time (RFC 3339).' })
   @IsOptional()
   @IsMoment()
   readonly since?: string;
 
-  @ApiPropertyOptional({ format: 'date-time', description: 'At or before this time (RFC 3339).' })
+  @ApiPropertyOptional({
+    format: 'date-time',
+    description: 'Return records created at or before this time (RFC 3339).',
+  })
   @IsOptional()
   @IsMoment()
   readonly until?: string;
@@ -60,7 +64,12 @@ export class AuditPlaceDto {
   @ApiProperty({ example: '5a4f9d4e-2f0b-4a2a-8a65-3b1f0d9a7c55' })
   readonly projectId: string;
 
-  @ApiProperty({ type: String, nullable: true, example: 'checkout', description: 'As `projectName` of the subject.' })
+  @ApiProperty({
+    type: String,
+    nullable: true,
+    example: 'checkout',
+    description: 'The project name. For an environment, the name of the project it belongs to.',
+  })
   readonly projectName: string | null;
 
   @ApiProperty({ type: String, nullable: true, example: 'production' })
@@ -79,7 +88,8 @@ export class AuditSubjectDto {
     nullable: true,
     example: 'app.settings',
     description:
-      'What it is called now: the key of a config, the e-mail address of a user, the host of a webhook, else the name. Null when it is gone or has only an id.',
+      "The current name of the subject: a config key, a user's email address, a webhook's host, or the name of " +
+      'any other resource. Null if the subject was deleted or has no name.',
   })
   readonly name: string | null;
 
@@ -90,7 +100,8 @@ export class AuditSubjectDto {
     type: String,
     nullable: true,
     example: 'checkout',
-    description: 'Of an environment: that of the project which it belongs to. Null when it is gone.',
+    description:
+      'The project name. For an environment, the name of the project it belongs to. Null if the project was deleted.',
   })
   readonly projectName: string | null;
 
@@ -98,13 +109,13 @@ export class AuditSubjectDto {
     type: String,
     nullable: true,
     example: 'production',
-    description: 'Its name; null for a project that is no environment.',
+    description: 'The environment name. Null if the project is not an environment.',
   })
   readonly environment: string | null;
 
   @ApiProperty({
     type: [AuditPlaceDto],
-    description: 'Where it was done. A changeset or a promotion may change several projects: those that you may see.',
+    description: 'The affected projects that you have access to. A changeset or promotion can affect several.',
   })
   readonly places: readonly AuditPlaceDto[];
 }
@@ -129,7 +140,11 @@ export class AuditDto {
   @ApiProperty({ format: 'date-time', example: '2026-01-31T12:00:00.000Z' })
   readonly at: string;
 
-  @ApiProperty({ type: String, nullable: true, description: 'User id; null for the node itself.' })
+  @ApiProperty({
+    type: String,
+    nullable: true,
+    description: 'The ID of the user who ran the command. Null for system commands.',
+  })
   readonly actorId: string | null;
 
   @ApiProperty({
@@ -137,7 +152,7 @@ export class AuditDto {
     nullable: true,
     format: 'email',
     example: 'ada@example.com',
-    description: 'Of that user now; null for the node itself and for somebody who was deleted.',
+    description: "The user's current email address. Null for system commands and deleted users.",
   })
   readonly actorEmail: string | null;
 
@@ -153,16 +168,22 @@ export class AuditDto {
   @ApiProperty({ enum: ['applied', 'rejected'] })
   readonly outcome: 'applied' | 'rejected';
 
-  @ApiProperty({ type: String, nullable: true, description: 'Problem code of a rejection.', example: null })
+  @ApiProperty({
+    type: String,
+    nullable: true,
+    description: 'The problem code, if the command was rejected.',
+    example: null,
+  })
   readonly code: string | null;
 
-  @ApiProperty({ description: 'One sentence for a person.', example: 'update config app.settings' })
+  @ApiProperty({ description: 'A one-line description of the command.', example: 'update config app.settings' })
   readonly summary: string;
 
   @ApiProperty({
     type: AuditSentenceDto,
     description:
-      'The summary to show to people, without ids and hashes: what stands before and after the `name` of the subject. All of it is in `beforeName` when the subject has no name.',
+      "The summary for display, without IDs and hashes, split around the subject's `name`. If the subject has no " +
+      'name, `beforeName` holds the whole text.',
   })
   readonly sentence: AuditSentenceDto;
 
@@ -172,18 +193,18 @@ export class AuditDto {
   @ApiProperty({ type: 'integer', nullable: true, example: 4 })
   readonly versionAfter: number | null;
 
-  @ApiProperty({ ...hash, description: 'Hash of the record before; 64 zeros for the first.' })
+  @ApiProperty({ ...hash, description: 'The hash of the previous record, or 64 zeros for the first record.' })
   readonly previousHash: string;
 
-  @ApiProperty({ ...hash, description: 'SHA-256 over the previous hash and all other members.' })
+  @ApiProperty({ ...hash, description: 'The SHA-256 hash of `previousHash` and all other fields.' })
   readonly hash: string;
 }
 
 export class BrokenLinkDto {
-  @ApiProperty({ type: 'integer', example: 17, description: 'Log index of the first record that does not fit.' })
+  @ApiProperty({ type: 'integer', example: 17, description: 'Log index of the first invalid record.' })
   readonly index: number;
 
-  @ApiProperty({ example: 'its hash is not the hash of its columns: the record was changed' })
+  @ApiProperty({ example: "the hash does not match the record's columns: the record was modified" })
   readonly reason: string;
 }
 
@@ -191,15 +212,23 @@ export class AuditVerificationDto {
   @ApiProperty({ example: true })
   readonly valid: boolean;
 
-  @ApiProperty({ type: 'integer', example: 41, description: 'Records found good, counted from the first.' })
+  @ApiProperty({ type: 'integer', example: 41, description: 'The number of valid records, counted from the first.' })
   readonly checked: number;
 
-  @ApiProperty({ type: 'integer', example: 42, description: 'The newest record, as the replicated state has it.' })
+  @ApiProperty({
+    type: 'integer',
+    example: 42,
+    description: 'Log index of the newest record, according to the replicated state.',
+  })
   readonly headIndex: number;
 
   @ApiProperty(hash)
   readonly headHash: string;
 
-  @ApiProperty({ type: BrokenLinkDto, nullable: true, description: 'Null when nothing is broken.' })
+  @ApiProperty({
+    type: BrokenLinkDto,
+    nullable: true,
+    description: 'The first broken link. Null if the chain is valid.',
+  })
   readonly firstBroken: BrokenLinkDto | null;
 }

@@ -11,7 +11,7 @@ import { AuditService } from './audit.service';
 import type { IndexBounds } from '../consensus/record-lists';
 import type { ConfigTrail, NamedConfig } from './config-trail';
 
-/** Changes after this record are not among the first. */
+/** Changes up to this index count as a config's early changes. */
 const firstRecords = 1_500;
 
 const changeIn = (index: number, { projectId, key }: NamedConfig): boolean => {
@@ -24,7 +24,7 @@ const changeIn = (index: number, { projectId, key }: NamedConfig): boolean => {
 const newestFirst = ({ after, below }: IndexBounds): readonly number[] =>
   Array.from({ length: below - after - 1 }, (_, place) => below - 1 - place);
 
-/** What the revisions would say: nothing of what was refused. */
+/** Stands in for the revisions table, which has no rows for rejected commands. */
 const configs: ConfigTrail = {
   mayHaveRecords: (_state, { key }) => key !== 'nothing',
   changesOf: (_snapshot, config, range, limit) =>
@@ -43,7 +43,7 @@ const configs: ConfigTrail = {
   }),
 };
 
-describe('the list of audit records', () => {
+describe('AuditService.list', () => {
   let trail: StoredTrail;
   let audit: AuditService;
 
@@ -84,7 +84,7 @@ describe('the list of audit records', () => {
       wanted(recordAt(index)),
     );
 
-  it('gives records in the shape of the contract, newest first', async () => {
+  it('returns records in the API format, newest first', async () => {
     const { items, nextCursor } = await audit.list(query({ limit: 1 }), context());
     const { subjectType: type, subjectId: id, projectId, ...rest } = recordAt(newestRecord);
     const hash = trail.stub.auditHead.hash;
@@ -96,13 +96,18 @@ describe('the list of audit records', () => {
     expect(nextCursor).not.toBeNull();
   });
 
-  it('pages through everything once', async () => expect(await indexesOf({})).toEqual(expected(() => true)));
+  it('returns each record exactly once across pages', async () =>
+    expect(await indexesOf({})).toEqual(expected(() => true)));
 
   it.each<[string, Partial<AuditQuery>, (record: UnchainedAuditRecord) => boolean]>([
     ['a project', { projectId: 'p1' }, ({ projectId }) => projectId === 'p1'],
     ['an actor', { actorId: 'user-1' }, ({ actorId }) => actorId === 'user-1'],
     ['a command with its version', { command: 'config.update@2' }, ({ command }) => command === 'config.update@2'],
-    ['a command in every version', { command: 'config.update' }, ({ command }) => command.startsWith('config.update@')],
+    [
+      'a command type without a version',
+      { command: 'config.update' },
+      ({ command }) => command.startsWith('config.update@'),
+    ],
     [
       'a config',
       { projectId: 'p1', configKey: 'app' },
@@ -114,14 +119,14 @@ describe('the list of audit records', () => {
       ({ projectId, subjectId, actorId, command }) =>
         projectId === 'p1' && subjectId === 'app' && actorId === 'user-2' && command.startsWith('config.update@'),
     ],
-    ['the address of an actor', { actorId: 'ada@example.com' }, ({ actorId }) => actorId === 'user-1'],
-    ['a beginning', { since: '2026-01-01T00:15:00+00:00' }, ({ at }) => at >= '2026-01-01T00:15:00.000Z'],
-    ['an end', { until: '2026-01-01T00:02:00.0005Z' }, ({ at }) => at <= '2026-01-01T00:02:00.000Z'],
-    ['a time before everything', { until: '0000-01-01T00:00:00Z' }, () => false],
-    ['a time after everything', { since: '9999-12-31T23:59:59-12:00' }, () => false],
-    ['an end before the beginning', { since: '2026-01-01T00:03:00Z', until: '2026-01-01T00:02:00Z' }, () => false],
+    ["an actor's email address", { actorId: 'ada@example.com' }, ({ actorId }) => actorId === 'user-1'],
+    ['a start time', { since: '2026-01-01T00:15:00+00:00' }, ({ at }) => at >= '2026-01-01T00:15:00.000Z'],
+    ['an end time', { until: '2026-01-01T00:02:00.0005Z' }, ({ at }) => at <= '2026-01-01T00:02:00.000Z'],
+    ['a time before all records', { until: '0000-01-01T00:00:00Z' }, () => false],
+    ['a time after all records', { since: '9999-12-31T23:59:59-12:00' }, () => false],
+    ['an end before the start', { since: '2026-01-01T00:03:00Z', until: '2026-01-01T00:02:00Z' }, () => false],
     [
-      'all of them',
+      'all criteria together',
       {
         projectId: 'p1',
         actorId: 'user-2',
@@ -140,13 +145,13 @@ describe('the list of audit records', () => {
     expect(await indexesOf(filter)).toEqual(expected(wanted));
   });
 
-  it('refuses what there never was, instead of finding nothing', async () => {
+  it('rejects an unknown command, user or config instead of returning an empty list', async () => {
     const noConfig = { projectId: 'p1', configKey: 'nothing' };
     for (const filter of [{ command: 'config.remove' }, { actorId: 'bob@example.com' }, noConfig])
       await expect(audit.list(query(filter), context())).rejects.toMatchObject({ code: 'validation-failed' });
   });
 
-  it('refuses a cursor of another list', async () => {
+  it('rejects a cursor from another list', async () => {
     const cursor = Buffer.from('["p1"]').toString('base64url');
     await expect(audit.list(query({ cursor }), context())).rejects.toMatchObject({ code: 'validation-failed' });
   });

@@ -21,7 +21,7 @@ import { RecordSearch, sealedListsOf } from './record-search';
 import { sentenceOf } from './record-sentence';
 import { parseRfc3339 } from './rfc3339';
 
-/** With the current names. */
+/** Converts a record to its API format, using the current names of its actor, subject and projects. */
 function presentRecord(
   state: StateView,
   registry: CommandRegistry,
@@ -71,7 +71,7 @@ export class AuditService {
     @Inject(ENVIRONMENT) private readonly environment: Environment,
   ) {}
 
-  /** Newest first. Records that are written while somebody reads the pages are on none of them. */
+  /** Lists records newest first. Records written after the first page was read do not appear on later pages. */
   async list(query: AuditQuery, context: RequestContext): Promise<Page<AuditDto>> {
     const filter = { ...query, actorId: this.#actorIdOf(query.actorId, context) };
     const projectIds = this.#projectsOf(query, context);
@@ -100,14 +100,17 @@ export class AuditService {
     return toPage(records, limits, present, ({ index }) => [index]);
   }
 
-  /** The project of the filter, and its environments if they are wanted; one `undefined` without a filter. */
+  /**
+   * Returns the filter's project, plus its environments if requested. Returns `[undefined]` if there is no project
+   * filter.
+   */
   #projectsOf({ projectId, include }: AuditQuery, context: RequestContext): readonly (string | undefined)[] {
     if (projectId === undefined || include === undefined) return [projectId];
     const { state } = this.consensus;
     return [projectId, ...this.registry.environmentIdsOf(state, projectId).filter((id) => this.#mayRead(id, context))];
   }
 
-  /** Without a project: whether the caller may read the whole audit log. */
+  /** If `projectId` is undefined, checks whether the caller may read the whole audit log. */
   #mayRead(projectId: string | undefined, context: RequestContext): boolean {
     try {
       this.registry.checkPermission(this.consensus.state, auditReader, context, { projectId });
@@ -118,17 +121,18 @@ export class AuditService {
     }
   }
 
-  /** The filter takes an e-mail address or an id. A deleted user has only an id. */
+  /** The filter accepts an email address or an ID. A deleted user can be found only by ID. */
   #actorIdOf(actor: string | undefined, context: RequestContext): string | undefined {
     if (!actor?.includes('@')) return actor;
     const id = this.registry.actors.idOf(this.consensus.state, actor);
-    // Only system administrators learn which addresses have accounts. For others an unknown one matches no record.
+    // Only system administrators may learn which addresses have accounts. For other callers, an unknown address just
+    // matches no records.
     if (id !== undefined || !this.#mayRead(undefined, context)) return id ?? actor;
-    const message = 'is the e-mail address of no user; of one who was deleted only the id is left';
+    const message = "does not match any user's email address; for a deleted user, pass the user ID";
     return reject('validation-failed', { errors: [{ parameter: 'actorId', message }] });
   }
 
-  /** Newest first. */
+  /** Returns the matching records, newest first. */
   async #find(
     transaction: EntityManager,
     { projectIds, configKey, actorId, command, limit }: AuditQuery & Wanted,
@@ -138,7 +142,7 @@ export class AuditService {
     const commands = command === undefined ? undefined : recordedNames(command, this.registry.commands);
     const search = new RecordSearch(transaction, { after: first - 1, below: last + 1 }, limit + 1);
     const { state } = this.consensus;
-    // A changeset may have changed several of these projects.
+    // Deduplicate, because one changeset may have changed several of these projects.
     const found = new Set<number>();
     for (const projectId of projectIds) {
       const filter = { projectId, configKey, actorId, commands };
@@ -151,7 +155,10 @@ export class AuditService {
   }
 }
 
-/** The time of log entries never goes back, so a span of time is a range of indexes, in which each filter's index is sorted. */
+/**
+ * Converts the time range to a range of log indexes, the sort key of every filter's database index. This works because
+ * log timestamps never decrease.
+ */
 async function indexRange(
   records: Repository<AuditRecordEntity>,
   { since, until }: AuditQuery,
@@ -168,7 +175,7 @@ async function indexRange(
   return first === undefined || last === undefined ? undefined : [first, Math.min(last, newest)];
 }
 
-/** The greatest index that the page after this cursor can have. */
+/** Returns the highest index that the page after this cursor can contain. */
 function beforeCursor(cursor: string | undefined): number {
   if (cursor === undefined) return Number.MAX_SAFE_INTEGER;
   const index = Number(decodeCursor(cursor, 1)[0]);

@@ -7,22 +7,22 @@ export interface NamedConfig {
   readonly key: string;
 }
 
-/** Where the changes of one config are in the audit trail. */
+/** Locates the audit records of one config. */
 export interface ConfigTrail {
-  /** Whether there may be records of it. Of a deleted project nobody knows which configs it had. */
+  /** Returns false only if the config is known to have no records. The configs of a deleted project are unknown. */
   mayHaveRecords(state: StateView, config: NamedConfig): boolean;
-  /** The log indexes of its latest changes, newest first: of those made alone, and of changesets. */
+  /** Returns the log indexes of the config's latest changes, newest first, including those made by changesets. */
   changesOf(
     transaction: EntityManager,
     config: NamedConfig,
     range: IndexBounds,
     limit: number,
   ): Promise<readonly number[]>;
-  /** The changes in the range that made one of its first versions. Their number is limited. */
+  /** Returns the changes in the range that created the config's earliest versions. Their number is bounded. */
   firstChangesOf(transaction: EntityManager, config: NamedConfig, range: IndexBounds): Promise<readonly number[]>;
-  /** The changes that made later versions. Few configs have any. */
+  /** Selects the changes that created all later versions. Few configs have any. */
   laterChangesOf(config: NamedConfig): RecordList;
 }
 
-/** Given by the composition root: configs are in a folder that builds upon this one. */
-export const CONFIG_TRAIL = Symbol('audit trail of a config');
+/** Provided by the composition root, because the configs feature depends on this one. */
+export const CONFIG_TRAIL = Symbol('ConfigAuditSource');

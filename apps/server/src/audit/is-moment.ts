@@ -2,7 +2,7 @@ import { ValidateBy } from 'class-validator';
 import { parseRfc3339 } from './rfc3339';
 
 export const isMomentMessage =
-  'must be a time of RFC 3339 such as 2026-01-31T12:00:00Z (in a query, the + of an offset is written %2B)';
+  'must be an RFC 3339 timestamp such as 2026-01-31T12:00:00Z (in a query string, encode the + of an offset as %2B)';
 
 export const IsMoment = () =>
   ValidateBy({

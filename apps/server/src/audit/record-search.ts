@@ -9,13 +9,13 @@ export interface RecordFilter {
   readonly projectId?: string | undefined;
   readonly configKey?: string | undefined;
   readonly actorId?: string | undefined;
-  /** As they are recorded; undefined for all. */
+  /** Versioned command names, as stored in the records. Undefined matches all commands. */
   readonly commands?: readonly string[] | undefined;
 }
 
 const recordsWhere = (where: RecordList['where']): RecordList => ({ table: 'audit_records', column: 'index', where });
 
-/** Whether it asks for the records of one user, or of some commands. */
+/** Returns true if the filter restricts the actor or the command. */
 const isNarrow = ({ actorId, commands }: RecordFilter): boolean => actorId !== undefined || commands !== undefined;
 
 /** Finds the log indexes of audit records by any combination of filters. */
@@ -26,7 +26,7 @@ export class RecordSearch {
     private readonly limit: number,
   ) {}
 
-  /** Returns the newest records that match, and perhaps older ones. */
+  /** Returns the newest matching records. The result may also include older matches. */
   async find(filter: RecordFilter, configs: ConfigTrail, sealed: readonly RecordList[]): Promise<readonly number[]> {
     const { projectId, configKey: key } = filter;
     if (projectId !== undefined && key !== undefined) return this.#ofConfig({ projectId, key }, filter, configs);
@@ -34,7 +34,10 @@ export class RecordSearch {
     return this.#inAny([inProject, ...sealed.map((list) => [list])], filter);
   }
 
-  /** An applied change has a revision, by which its record is found. Only a refused one has none. */
+  /**
+   * Applied changes are found through their revisions. Rejected commands have no revision, so they are queried
+   * separately.
+   */
   async #ofConfig(
     config: { readonly projectId: string; readonly key: string },
     filter: RecordFilter,
@@ -55,8 +58,8 @@ export class RecordSearch {
   }
 
   /**
-   * The records that are in all lists of one of the places. Each command gets a query of its own, because only the records of a
-   * single command are in the order of the log.
+   * Returns the records that match every list of at least one scope. Each command name gets its own query, because the
+   * database index is in log order only within a single command.
    */
   async #inAny(
     places: readonly (readonly RecordList[])[],
@@ -84,7 +87,7 @@ export class RecordSearch {
   }
 }
 
-/** Changes that were made together are recorded once, whichever projects they are in. */
+/** A changeset has a single audit record, even if it changes several projects, so it needs separate lookups. */
 export const sealedListsOf = (
   sealedHistory: SealedHistory | undefined,
   state: StateView,

@@ -5,13 +5,13 @@ import { sentenceOf } from './record-sentence';
 
 const project = { subjectType: 'project', subjectId: 'p1' };
 
-describe('the sentence of a record, for people', () => {
+describe('sentenceOf', () => {
   it.each([
     [3_600, '1 hour'],
     [604_800, '7 days'],
     [5_400, '90 minutes'],
     [61, '61 seconds'],
-  ])('says how long a replaced key goes on after %s s: %s', (seconds, told) => {
+  ])('formats an API key grace period of %s s as %s', (seconds, told) => {
     const payload = { projectId: 'p1', apiKeyHash: '', apiKeyHint: '', graceMs: seconds * 1_000, ifMatch: null };
     const { summary } = regenerateApiKey.audit(payload as never, null);
     const whole = `replace the API key, the old one works ${told} more`;
@@ -19,20 +19,20 @@ describe('the sentence of a record, for people', () => {
     expect(sentenceOf({ ...project, summary }, 'shop')).toEqual({ beforeName: `${whole} `, afterName: '' });
   });
 
-  it('leaves out the hash of a changeset, and what people wrote as it is', () => {
+  it("strips a changeset's hash and leaves its title unchanged", () => {
     const titled = 'apply changeset "replace the API key, the old one works 3600 s more"';
     const summary = sealSummary(titled, '0a'.repeat(32));
     const changeset = { subjectType: 'changeset', subjectId: 'c1' };
     expect(sentenceOf({ ...changeset, summary }, null)).toEqual({ beforeName: titled, afterName: '' });
   });
 
-  it('is parted at the name of the subject, also if that is the word for its type', () => {
+  it("splits at the subject's name, even if the name equals the subject's type", () => {
     const { summary } = updateConfig.audit({ projectId: 'p1', key: 'config' } as never, null);
     const config = { subjectType: 'config', subjectId: 'config', summary };
     expect(sentenceOf(config, 'config')).toEqual({ beforeName: 'update config ', afterName: '' });
   });
 
-  it('has the name instead of the id', () => {
+  it('replaces the ID with the name', () => {
     const user = { subjectType: 'user', subjectId: 'u1', summary: 'change the role of user u1 to viewer' };
     const sentence = { beforeName: 'change the role of user ', afterName: ' to viewer' };
     expect(sentenceOf(user, 'ada@example.com')).toEqual(sentence);

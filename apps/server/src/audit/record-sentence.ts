@@ -1,7 +1,7 @@
 import type { AuditRecordEntity } from '../consensus/audit-record.entity';
 import type { AuditSentenceDto } from './audit.dto';
 
-/** The hash at the end of a summary. It is needed to check the chain, and means nothing to readers. */
+/** The hash at the end of a summary. It is needed to verify the chain, but is noise for readers. */
 const seal = / \(sha256 [0-9a-f]{64}\)$/;
 const grace = /^(replace the API key, the old one works )(\d+) s( more)$/;
 
@@ -12,7 +12,7 @@ const units = [
   ['second', 1],
 ] as const;
 
-/** Writes a duration in the largest unit that gives a whole number. */
+/** Formats a duration in the largest unit that gives a whole number. */
 function lasting(seconds: number): string {
   const [unit, length] = units.find(([, each]) => seconds % each === 0) ?? (['second', 1] as const);
   return new Intl.NumberFormat('en', { style: 'unit', unit, unitDisplay: 'long' }).format(seconds / length);
@@ -21,8 +21,8 @@ function lasting(seconds: number): string {
 type Summarized = Pick<AuditRecordEntity, 'summary' | 'subjectType' | 'subjectId'>;
 
 /**
- * The summary for readers, parted at the name that the subject has now. The record keeps its summary as it is, because the
- * hash chain covers it.
+ * Formats a summary for display, split around the subject's current name. The stored summary cannot be changed, because
+ * the hash chain covers it.
  */
 export function sentenceOf(
   { summary, subjectType: type, subjectId: id }: Summarized,
@@ -36,9 +36,9 @@ export function sentenceOf(
     );
   if (!name) return { beforeName: text, afterName: '' };
   const named = text.replace(id, () => name);
-  // Looks for the name after the type, because a config may be called “config”.
+  // Search for the name after the type, because a config may be named "config".
   const place = named.indexOf(name, named.includes(type) ? named.indexOf(type) + type.length : 0);
-  // Some summaries do not contain the subject, such as “change name of project”. Its name then comes last.
+  // Some summaries, such as "change name of project", do not contain the subject. In that case the name goes last.
   if (place < 0) return { beforeName: `${named} `, afterName: '' };
   return { beforeName: named.slice(0, place), afterName: named.slice(place + name.length) };
 }

@@ -14,9 +14,9 @@ describe('parseRfc3339', () => {
     ['2026-01-31T12:00:00-05:30', '2026-01-31T17:30:00.000Z'],
     ['2024-02-29T23:59:59.999-00:00', '2024-02-29T23:59:59.999Z'],
     ['0099-03-01T00:00:00Z', '0099-03-01T00:00:00.000Z'],
-  ])('reads %s', (text, expected) => expect(iso(text)).toBe(expected));
+  ])('parses %s', (text, expected) => expect(iso(text)).toBe(expected));
 
-  it('keeps what lies below a millisecond apart', () => {
+  it('returns sub-millisecond precision separately', () => {
     expect(parseRfc3339('1970-01-01T00:00:00.123456789Z')).toEqual({ epochMs: 123, nanoseconds: 456_789 });
   });
 
@@ -42,9 +42,9 @@ describe('parseRfc3339', () => {
     '2026-01-31T12:00:00Z ',
     'now',
     '',
-  ])('refuses %j', (text) => expect(parseRfc3339(text)).toBeUndefined());
+  ])('rejects %j', (text) => expect(parseRfc3339(text)).toBeUndefined());
 
-  it('agrees with what JavaScript writes, in every offset', () => {
+  it('agrees with Date.toISOString for every offset', () => {
     const moments = fc.date({
       min: new Date('0000-01-01T00:00:00Z'),
       max: new Date('9999-12-31T23:59:59.999Z'),

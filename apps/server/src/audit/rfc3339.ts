@@ -2,16 +2,16 @@ const form = /^(\d{4})-(\d{2})-(\d{2})[Tt](\d{2}):(\d{2}):(\d{2})(?:\.(\d{1,9}))
 
 const nanosecondsInMillisecond = 1_000_000;
 
-/** A moment as RFC 3339 writes it, with what lies below a millisecond. */
+/** A point in time with nanosecond precision. */
 export interface Moment {
   readonly epochMs: number;
-  /** 0 to 999 999: what the whole milliseconds leave. */
+  /** The sub-millisecond remainder, from 0 to 999,999. */
   readonly nanoseconds: number;
 }
 
 /**
- * The `date-time` of RFC 3339, section 5.6: a full date, a time and an offset, all of them. Undefined for anything else,
- * for days that the calendar does not have, and for leap seconds, which no clock here tells.
+ * Parses an RFC 3339 `date-time` (section 5.6), which requires a full date, a time and an offset. Returns undefined for
+ * any other format, for dates that do not exist, and for leap seconds, which the server's clock never reports.
  */
 export function parseRfc3339(text: string): Moment | undefined {
   const match = form.exec(text);
@@ -27,7 +27,7 @@ export function parseRfc3339(text: string): Moment | undefined {
   const [offsetHour, offsetMinute] = [Number(match[10] ?? 0), Number(match[11] ?? 0)];
   if (hour > 23 || minute > 59 || second > 59 || offsetHour > 23 || offsetMinute > 59) return undefined;
   const local = new Date(0);
-  local.setUTCFullYear(year, month - 1, day); // not Date.UTC, which takes the years 0 to 99 for 1900 to 1999
+  local.setUTCFullYear(year, month - 1, day); // Date.UTC would map the years 0-99 to 1900-1999.
   if (local.getUTCMonth() !== month - 1 || local.getUTCDate() !== day) return undefined;
   const fraction = Number((match[7] ?? '').padEnd(9, '0'));
   const offsetMs = (match[9] === '-' ? -1 : 1) * (offsetHour * 60 + offsetMinute) * 60_000;

@@ -5,8 +5,8 @@ import { AccessTokenSecrets } from './access-token-secrets';
 
 const nowhere = { dataDir: '/nowhere', jwtSecrets: null };
 
-describe('the secrets of access tokens', () => {
-  it('are the same on all members of a cluster, and go with its secrets when those rotate', () => {
+describe('AccessTokenSecrets', () => {
+  it('derives the same secrets on all nodes, and rotates them with the cluster secrets', () => {
     const [old, next] = ['the old cluster secret', 'the next cluster secret'];
     const before = new AccessTokenSecrets({ ...nowhere, clusterSecrets: [old] });
     const elsewhere = new AccessTokenSecrets({ ...nowhere, clusterSecrets: [old, next] });
@@ -18,14 +18,14 @@ describe('the secrets of access tokens', () => {
     expect(JSON.stringify(before.signing)).not.toContain(old);
   });
 
-  it('are those of JWT_SECRETS where there are any', () => {
+  it('uses JWT_SECRETS if it is set', () => {
     const given = { kid: 'mine', secret: 'x'.repeat(32) };
     expect(
       new AccessTokenSecrets({ ...nowhere, jwtSecrets: [given], clusterSecrets: ['a cluster secret'] }).signing,
     ).toEqual(given);
   });
 
-  it('are generated once for a node alone', () => {
+  it('generates a secret once for a standalone node', () => {
     const dataDir = mkdtempSync(join(tmpdir(), 'config-guardian-secrets-'));
     const made = () => new AccessTokenSecrets({ dataDir, jwtSecrets: null, clusterSecrets: null }).signing;
     expect(made()).toEqual(made());

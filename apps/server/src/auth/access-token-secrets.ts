@@ -6,21 +6,25 @@ import { ENVIRONMENT } from '../common/settings/env';
 import type { Environment, JwtSecret } from '../common/settings/env';
 import { sharedSecrets } from '../common/settings/shared-secrets';
 
-/** The secrets of access tokens: the first signs, all verify, so one is rotated without logging anyone out. */
+/**
+ * The secrets for access tokens. The first one signs and all of them verify, so a secret can be rotated without logging
+ * anyone out.
+ */
 @Injectable()
 export class AccessTokenSecrets {
   readonly signing: JwtSecret;
-  /** Made with keys that are derived from the same secrets, because all nodes have these. */
+  /** Uses keys derived from the same secrets, because every node has them. */
   readonly marks: RequestMarks;
   readonly #byKid: ReadonlyMap<string, KeyObject>;
 
   constructor(@Inject(ENVIRONMENT) environment: Pick<Environment, 'jwtSecrets' | 'clusterSecrets' | 'dataDir'>) {
     const secrets = sharedSecrets(environment);
     const [signing] = secrets;
-    if (!signing) throw new Error('there is no secret to sign access tokens with');
+    if (!signing) throw new Error('no secret is configured for signing access tokens');
     this.signing = signing;
     this.marks = new RequestMarks(secrets.map(({ secret }) => secret));
-    // Given a string, jsonwebtoken first tries to read a public key from it, which takes longer than all the rest.
+    // Use key objects: given a string, jsonwebtoken first tries to parse it as a public key, which dominates
+    // verification time.
     this.#byKid = new Map(secrets.map(({ kid, secret }) => [kid, createSecretKey(Buffer.from(secret))]));
   }
 

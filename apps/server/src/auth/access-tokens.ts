@@ -5,7 +5,7 @@ import { ENVIRONMENT } from '../common/settings/env';
 import type { Environment } from '../common/settings/env';
 import { AccessTokenSecrets } from './access-token-secrets';
 
-/** The claims that every access token has, and that every verification checks. */
+/** The algorithm and claims that every access token is signed and verified with. */
 export const accessTokenTerms = {
   algorithm: 'HS256',
   issuer: 'config-guardian',
@@ -14,21 +14,21 @@ export const accessTokenTerms = {
 
 export interface AccessToken {
   readonly accessToken: string;
-  /** Seconds. */
+  /** Lifetime in seconds. */
   readonly expiresIn: number;
 }
 
-/** A token never outlives the login that it belongs to. */
+/** The session that a token belongs to. A token never outlives its session. */
 export interface LoginOfToken {
   readonly familyId: string;
   readonly ttlMs: number;
-  /** Whether the token ends together with the login, and not only when it expires. */
+  /** Whether ending the session invalidates the token before it expires. */
   readonly isBound?: boolean;
 }
 
 /**
- * Signs access tokens. The claims are sub (the user's id), sid (the login), bound (it ends with the login), iat, exp and
- * jti. What a user may do is read from the state.
+ * Signs access tokens. The claims are sub (user ID), sid (session ID), bound (invalid once the session ends), iat, exp
+ * and jti. Permissions are not in the token; they are read from the replicated state.
  */
 @Injectable()
 export class AccessTokens {

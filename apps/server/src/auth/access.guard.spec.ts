@@ -20,7 +20,7 @@ class Routes {
   other(): void {}
 }
 
-/** A request of the user for the project `shop`, on a node that was last confirmed so long ago. */
+/** Builds a request by the user for the project `shop`, on a node whose state is `ageMs` old. */
 function aRequest(userId: string, { ageMs = 100, isBound = false, route = 'checkedAgain' } = {}) {
   const machine = aMachineWithMembers();
   const login = { familyId: 'family', userId, tokenHash: 'x', checkedPasswordHash: `${userId}-hash`, ttlMs: 60_000 };
@@ -45,15 +45,15 @@ function aRequest(userId: string, { ageMs = 100, isBound = false, route = 'check
   return { machine, barrier, context, isLetIn: () => guard.canActivate(execution) };
 }
 
-describe('a change that the log judges again', () => {
-  it('waits for no barrier when the state of a moment ago lets it in', async () => {
+describe('a write that is authorized again in apply', () => {
+  it('skips the read barrier if recent state allows the request', async () => {
     const { barrier, context, isLetIn } = aRequest('edith');
     await expect(isLetIn()).resolves.toBe(true);
     expect(barrier).not.toHaveBeenCalled();
     expect(context.isUnconfirmed).toBe(true);
   });
 
-  it('is refused only behind the barrier, which may bring the role', async () => {
+  it('is rejected only after the barrier, which may reveal a new role', async () => {
     const { machine, barrier, context, isLetIn } = aRequest('stan');
     await expect(isLetIn()).rejects.toMatchObject({ code: 'project-not-found' });
     barrier.mockImplementation(() => {
@@ -66,9 +66,9 @@ describe('a change that the log judges again', () => {
   });
 
   const waiting: readonly (readonly [string, Parameters<typeof aRequest>[1]])[] = [
-    ['on a node that has not heard from its leader', { ageMs: 251 }],
-    ['with a token that ends with its login, of which the log knows nothing', { isBound: true }],
-    ['on a route whose checks the log does not repeat', { route: 'other' }],
+    ['on a node that has not heard from the leader recently', { ageMs: 251 }],
+    ['for a session-bound token, which apply does not check', { isBound: true }],
+    ['on a route that apply does not authorize again', { route: 'other' }],
   ];
   it.each(waiting)('waits for the barrier %s', async (_where, circumstances) => {
     const { machine, barrier, isLetIn } = aRequest('edith', circumstances);

@@ -20,16 +20,16 @@ import { RoutesRules } from './route-rules';
 import { UserLimitGuard } from './user-limit.guard';
 
 /**
- * A node hears from its leader every 100 ms. When the state is older than this, the request waits for the barrier,
+ * The leader sends a heartbeat every 100 ms. If the state is older than this limit, the request waits for the barrier,
  * which reports a missing leader.
  */
 const recentMs = 250;
 
 /**
- * The only guard of the admin API. A token without a valid signature is refused at once. Other requests wait for the
- * read barrier, and are judged by the state after it: a role that was revoked a moment ago no longer counts, and a new
- * one does. A change that `apply` checks again skips the barrier when the present state allows it; a refusal never
- * does.
+ * The only guard of the admin API. A token without a valid signature is rejected immediately. Other requests wait for
+ * the read barrier and are authorized against the state after it, so role changes take effect at once. A write that
+ * `apply` authorizes again skips the barrier if the local state allows it, but no request is denied without the
+ * barrier.
  */
 @Injectable()
 export class AccessGuard implements CanActivate {
@@ -55,17 +55,17 @@ export class AccessGuard implements CanActivate {
       throw new Error(`${execution.getClass().name}.${execution.getHandler().name} declares no permission`);
     const request = execution.switchToHttp().getRequest<ContextRequest>();
     const { context } = request;
-    // A change has no use for consistency parameters: it is judged at its place in the log.
+    // Writes take no consistency parameters, because they are evaluated at their position in the log.
     if (!takesQuery) refuseOtherParameters(request, isChange ? noParameters : readParameters);
     const consistency = isChange ? linearizable : readConsistencyOf(request);
     const subject = { projectId: request.query['projectId'], ...request.params };
     const credential = await this.authentication.verify(request);
-    // `apply` checks users and roles, but neither the e-mail in a client certificate nor If-None-Match.
+    // `apply` checks users and roles, but not the email address in a client certificate or If-None-Match.
     const isCheckedAgain =
       isCheckedAgainOnApply && context.certifiedEmails === undefined && context.ifNoneMatch === null;
     context.isUnconfirmed = isCheckedAgain && this.#isAllowedByRecentState(credential, permission, subject);
     if (!context.isUnconfirmed) await this.consensus.barrier(consistency, context.deadline);
-    // The login or the token may have been created on another node a moment ago.
+    // The session or API token may have just been created on another node.
     if (consistency.level === 'local' && !this.authentication.isKnown(credential))
       await this.consensus.barrier(linearizable, context.deadline);
     context.stateIndex = () => this.consensus.appliedIndex;
@@ -80,7 +80,7 @@ export class AccessGuard implements CanActivate {
     if (caller.token && !isForPrograms) refuseProgram();
     if (context.idempotencyKey !== null) {
       context.commandId = commandIdOf(caller.token?.tokenId ?? String(caller.actorId), context.idempotencyKey);
-      // A repeated request gets its first outcome, even if that change removed the caller's permission.
+      // A retried request gets its original result, even if that change removed the caller's permission.
       if (this.consensus.keptOutcome(context)) return true;
     }
     this.consensus.checkPermission(permission, caller, subject);
@@ -88,7 +88,7 @@ export class AccessGuard implements CanActivate {
   }
 
   #isAllowedByRecentState(credential: Credential, permission: Permission, subject: PermissionSubject): boolean {
-    // The log checks users and roles, but not whether a login has ended.
+    // `apply` checks users and roles, but not whether a session has ended.
     if (this.authentication.endsWithLogin(credential) || this.consensus.stateAgeMs > recentMs) return false;
     try {
       this.consensus.checkPermission(permission, this.authentication.requireCaller(credential), subject);
@@ -103,13 +103,13 @@ export class AccessGuard implements CanActivate {
 const noParameters: ReadonlySet<string> = new Set();
 
 /**
- * Refuses a body that the route does not read, because the caller may think that it counts. An empty object is
- * accepted, because some clients always send one.
+ * Rejects a body on a route that does not read one, so that the caller does not assume it had an effect. An empty
+ * object is accepted, because some clients always send one.
  */
 function refuseMembers(body: unknown): void {
   if (body === undefined) return;
   if (typeof body !== 'object' || body === null || Array.isArray(body))
-    reject('validation-failed', { errors: [{ pointer: '', message: 'is not expected here' }] });
-  const errors = Object.keys(body).map((name) => ({ pointer: pointerOf([name]), message: 'is not known here' }));
+    reject('validation-failed', { errors: [{ pointer: '', message: 'is not allowed on this route' }] });
+  const errors = Object.keys(body).map((name) => ({ pointer: pointerOf([name]), message: 'is not recognized' }));
   if (errors.length > 0) reject('validation-failed', { errors });
 }

@@ -51,7 +51,7 @@ function verifierWith(authRules: AuthRules, ...secrets: readonly JwtSecret[]) {
 const base64url = (value: object) => Buffer.from(JSON.stringify(value)).toString('base64url');
 
 describe('an access token', () => {
-  it('says who, until when and which one it is, and names the secret that signed it', () => {
+  it('contains the subject, expiry, token ID and signing key ID', () => {
     const { accessToken, expiresIn } = tokensOf(secretsOf(current, old)).issue('adam');
     const { header, payload } = jwt.decode(accessToken, { complete: true }) as { header: object; payload: never };
     const { iat, exp, jti, ...claims } = payload as { iat: number; exp: number; jti: string };
@@ -67,26 +67,26 @@ describe('an access token', () => {
     await expect(authenticate(tokensOf(secretsOf(current)).issue('adam').accessToken)).resolves.toBe('adam');
   });
 
-  it('outlives a rotation as long as its secret is listed', async () => {
+  it('stays valid after a rotation while its secret is still listed', async () => {
     const { accessToken } = tokensOf(secretsOf(old)).issue('adam');
     await expect(aVerifier(current, old).authenticate(accessToken)).resolves.toBe('adam');
     await expect(aVerifier(current).authenticate(accessToken)).rejects.toMatchObject({ code: 'unauthenticated' });
   });
 
-  it('is refused as expired when its time is over', async () => {
+  it('is rejected with token-expired after it expires', async () => {
     const signing = { ...accessTokenTerms, secret: current.secret, keyid: current.kid, subject: 'adam' };
     const expired = jwt.sign({ exp: Math.floor(Date.now() / 1000) - 1 }, signing);
     await expect(aVerifier(current).authenticate(expired)).rejects.toMatchObject({ code: 'token-expired' });
   });
 
-  it('is worth nothing from the moment its user is deleted', async () => {
+  it('is rejected as soon as its user is deleted', async () => {
     const { machine, authenticate } = aVerifier(current);
     const { accessToken } = tokensOf(secretsOf(current)).issue('adam');
     machine.run(deleteUser, { userId: 'adam', ifMatch: null }, asRoot);
     await expect(authenticate(accessToken)).rejects.toMatchObject({ code: 'unauthenticated' });
   });
 
-  it('is verified once, and still expires and still ends with its user', async () => {
+  it('is cached after verification, but still rejected after expiry or user deletion', async () => {
     const { machine, authenticate } = aVerifier(current);
     const { accessToken } = tokensOf(secretsOf(current)).issue('adam');
     await authenticate(accessToken);
@@ -106,32 +106,29 @@ describe('an access token', () => {
   const signed = (payload: object, options: object = {}) =>
     jwt.sign(payload, { secret: current.secret, keyid: current.kid, ...options });
   const forged: readonly (readonly [string, string])[] = [
-    ['another secret under a known kid', signed(claims, { secret: 'x'.repeat(32) })],
+    ['a known kid but the wrong secret', signed(claims, { secret: 'x'.repeat(32) })],
     ['an unknown kid', signed(claims, { keyid: 'other' })],
     ['no kid', jwt.sign(claims, { secret: current.secret })],
-    ['a kid named like a property of every object', signed(claims, { keyid: '__proto__' })],
+    ['the kid __proto__', signed(claims, { keyid: '__proto__' })],
     ['another algorithm', signed(claims, { algorithm: 'HS512' })],
     ['no signature', `${base64url({ alg: 'none', typ: 'JWT', kid: current.kid })}.${base64url(claims)}.`],
     ['another issuer', signed({ ...claims, iss: 'other' })],
     ['another audience', signed({ ...claims, aud: 'other' })],
     ['no subject', signed({ ...claims, sub: undefined })],
-    [
-      'a subject that is a number',
-      `${base64url({ alg: 'HS256', kid: current.kid })}.${base64url({ ...claims, sub: 7 })}.x`,
-    ],
+    ['a numeric subject', `${base64url({ alg: 'HS256', kid: current.kid })}.${base64url({ ...claims, sub: 7 })}.x`],
     ['no token', 'no-token'],
-    ['a header that is null', `${Buffer.from('null').toString('base64url')}.e30.x`],
+    ['a null header', `${Buffer.from('null').toString('base64url')}.e30.x`],
   ];
 
-  it.each(forged)('is refused with %s', async (_what, token) => {
+  it.each(forged)('is rejected with %s', async (_what, token) => {
     await expect(aVerifier(current).authenticate(token)).rejects.toMatchObject({ code: 'unauthenticated' });
   });
 
-  it.each(forged.slice(0, 2))('leads to nodes whose secrets differ when it has %s', async (_what, token) => {
+  it.each(forged.slice(0, 2))('hints at mismatched JWT_SECRETS if it has %s', async (_what, token) => {
     await expect(aVerifier(current).authenticate(token)).rejects.toThrow(/the nodes have different JWT_SECRETS/);
   });
 
-  it('is asked for in the Authorization header only', async () => {
+  it('is accepted only in the Authorization header', async () => {
     const { authentication } = aVerifier(current);
     const { accessToken } = tokensOf(secretsOf(current)).issue('adam');
     const elsewhere = { headers: {}, query: { access_token: accessToken }, body: { access_token: accessToken } };
@@ -141,8 +138,8 @@ describe('an access token', () => {
   });
 });
 
-describe('an access token of a browser', () => {
-  it('ends with its login, at once, where those of programs work until they expire', async () => {
+describe('a browser access token', () => {
+  it('is revoked as soon as its session ends, unlike an unbound token', async () => {
     const { machine, authenticate } = aVerifier(current);
     const login = { familyId: 'family', ttlMs: 900_000 };
     const tokens = tokensOf(secretsOf(current));
@@ -156,7 +153,7 @@ describe('an access token of a browser', () => {
   });
 });
 
-it("an access token of somebody with the company's account ends with its login, also outside of browsers", async () => {
+it("revokes an SSO user's access token when the session ends, even outside the browser", async () => {
   const { machine, authenticate } = verifierWith('standard', current);
   const login = { familyId: 'family', userId: 'adam', tokenHash: 'x', ttlMs: 900_000 };
   const { accessToken } = tokensOf(secretsOf(current)).issue('adam', login);
@@ -168,13 +165,13 @@ it("an access token of somebody with the company's account ends with its login, 
   await expect(authenticate(accessToken)).rejects.toMatchObject({ code: 'unauthenticated' });
 });
 
-describe('an access token by the strict rules', () => {
+describe('an access token with AUTH_RULES=strict', () => {
   const login = { familyId: 'family', ttlMs: 900_000 };
   const begun = { familyId: 'family', userId: 'adam', tokenHash: 'x', checkedPasswordHash: 'adam-hash', ttlMs: 1000 };
   const { accessToken } = tokensOf(secretsOf(current)).issue('adam', login);
   const ended = { code: 'unauthenticated' };
 
-  it('ends with its login, at once', async () => {
+  it('is revoked as soon as its session ends', async () => {
     const { machine, authenticate } = verifierWith('strict', current);
     await expect(authenticate(accessToken)).rejects.toMatchObject(ended);
     machine.run(beginSession, begun);
@@ -183,20 +180,20 @@ describe('an access token by the strict rules', () => {
     await expect(authenticate(accessToken)).rejects.toMatchObject(ended);
   });
 
-  it('ends with the password', async () => {
+  it('is revoked by a password change', async () => {
     const { machine, authenticate } = verifierWith('strict', current);
     machine.run(beginSession, begun);
     machine.run(updateUser, { userId: 'adam', passwordHash: 'another', ifMatch: null }, asRoot);
     await expect(authenticate(accessToken)).rejects.toMatchObject(ended);
   });
 
-  it('is refused without a login', async () => {
+  it('is rejected if it has no session', async () => {
     const { authenticate } = verifierWith('strict', current);
     const { accessToken: ofNone } = tokensOf(secretsOf(current)).issue('adam');
     await expect(authenticate(ofNone)).rejects.toMatchObject(ended);
   });
 
-  it('waits for what another node knows before it is refused', async () => {
+  it('waits for the read barrier before an unknown session is rejected', async () => {
     const { machine, authentication, barrier } = verifierWith('strict', current);
     barrier.mockImplementation(() => {
       machine.run(beginSession, begun);
@@ -207,13 +204,13 @@ describe('an access token by the strict rules', () => {
     expect(barrier).toHaveBeenCalledTimes(1);
   });
 
-  it('lasts no longer than its login', () => {
+  it('expires no later than its session', () => {
     expect(tokensOf(secretsOf(current)).issue('adam', { ...login, ttlMs: 7_500 }).expiresIn).toBe(7);
   });
 });
 
-describe('the secret of access tokens', () => {
-  it('is made once when none is given, and kept for this user only', () => {
+describe('the access token secret', () => {
+  it('is generated once if none is configured, and is readable only by its owner', () => {
     const dataDir = mkdtempSync(join(tmpdir(), 'jwt-secret-'));
     try {
       const first = new AccessTokenSecrets({ jwtSecrets: null, clusterSecrets: null, dataDir });

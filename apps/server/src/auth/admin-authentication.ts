@@ -18,17 +18,17 @@ import { runStrategy } from './run-strategy';
 import type { VerifiedToken } from './verified-tokens';
 import { VerifiedTokens } from './verified-tokens';
 
-/** A token for programs carries no information; the state knows whose it is. */
+/** An API token is opaque. Its owner is looked up in the replicated state by hash. */
 export interface PresentedToken {
   readonly programTokenHash: string;
 }
 
-/** The credential in the Authorization header: an access token with a valid signature, or a token for programs. */
+/** The credential in the Authorization header: an access token with a valid signature, or an API token. */
 export type Credential = VerifiedToken | PresentedToken;
 
 const isOfProgram = (credential: Credential): credential is PresentedToken => 'programTokenHash' in credential;
 
-/** Finds out who sends a request to the admin API. */
+/** Authenticates requests to the admin API. */
 @Injectable()
 export class AdminAuthentication {
   readonly #verified = new VerifiedTokens();
@@ -40,14 +40,14 @@ export class AdminAuthentication {
     @Inject(ENVIRONMENT) private readonly environment: Pick<Environment, 'authRules'>,
   ) {}
 
-  /** Calls the listener with each token for programs that is accepted, possibly several times per request. */
+  /** Calls the listener whenever an API token is accepted, possibly several times per request. */
   onTokenUsed(listener: (tokenId: string) => void): void {
     this.#tokenUsed = listener;
   }
 
   /**
-   * Checks signature and claims, or the format: all that does not depend on the state. Rejects `unauthenticated` or
-   * `token-expired`.
+   * Runs the checks that need no state: an access token's signature and claims, or an API token's format. Rejects with
+   * `unauthenticated` or `token-expired`.
    */
   async verify(request: Request): Promise<Credential> {
     const token = bearerToken(request);
@@ -57,13 +57,13 @@ export class AdminAuthentication {
   }
 
   /**
-   * Returns the user behind the credential as of now. An access token that ends with its login also needs that login; a
-   * token for programs needs none.
+   * Resolves the credential to its user in the current state. A session-bound access token also requires its session to
+   * exist.
    */
   requireCaller(credential: Credential): Caller {
     if (!isOfProgram(credential)) {
       const { id } = requireActor(this.consensus.state, { actorId: credential.userId });
-      if (!this.isKnown(credential)) reject('unauthenticated', 'This login has ended: log in again.');
+      if (!this.isKnown(credential)) reject('unauthenticated', 'This session has ended. Log in again.');
       return { actorId: id };
     }
     const caller = this.consensus.callerWith(credential.programTokenHash);
@@ -72,8 +72,8 @@ export class AdminAuthentication {
   }
 
   /**
-   * False when this node does not know the token, or the login that it ends with: the login ended, or began on another
-   * node a moment ago.
+   * Returns false if this node does not know the API token, or the session that the access token is bound to. Either it
+   * was revoked, or it was just created on another node.
    */
   isKnown(credential: Credential): boolean {
     if (isOfProgram(credential)) return this.consensus.isTokenKnown(credential.programTokenHash);
@@ -83,9 +83,10 @@ export class AdminAuthentication {
   }
 
   /**
-   * The console's access tokens end with their login, and with AUTH_RULES=strict all do. Otherwise they work until they
-   * expire, because programs log in and out in any order. Those of a user who was deleted and brought back end too, or a
-   * token of before the deletion would work again; and those of people with a company account, who are out when it ends.
+   * Returns true if the access token is valid only while its session exists. This applies to console tokens, to all
+   * tokens with AUTH_RULES=strict, to restored users (whose tokens from before the deletion would otherwise work
+   * again), and to SSO users (who must lose access along with their SSO account). Other tokens work until they expire,
+   * because scripts may log in and out in any order.
    */
   endsWithLogin(credential: Credential): boolean {
     if (isOfProgram(credential)) return false;
@@ -95,8 +96,8 @@ export class AdminAuthentication {
   }
 
   /**
-   * Refuses unknown callers before the body of the request is read. A caller that is unknown here may just have been
-   * created on another node.
+   * Rejects unknown callers before the request body is read. Waits for the barrier before rejecting, because the caller
+   * may have just been created on another node.
    */
   async admit(request: ContextRequest): Promise<void> {
     const credential = await this.verify(request);
@@ -112,7 +113,7 @@ export class AdminAuthentication {
   }
 }
 
-/** By a node with other secrets, or by nobody that we know. */
+/** Returns true if the token was signed with an unknown secret, for example by a node with different secrets. */
 const isSignedElsewhere = (reason: unknown): boolean =>
   reason instanceof Error && [unknownSecret, 'invalid signature'].includes(reason.message);
 
@@ -120,7 +121,7 @@ function asRejection(reason: unknown): Rejected {
   if (reason instanceof TokenExpiredError) return new Rejected('token-expired');
   if (!isSignedElsewhere(reason)) return new Rejected('unauthenticated');
   const detail =
-    'This node has no secret that the token is signed with: log in again. If that helps only now and then, the nodes have ' +
-    'different JWT_SECRETS.';
+    'The token was signed with a secret that this node does not have. Log in again. If the error keeps ' +
+    'recurring, check whether the nodes have different JWT_SECRETS.';
   return new Rejected('unauthenticated', { detail });
 }

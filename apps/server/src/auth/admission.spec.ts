@@ -35,7 +35,7 @@ describe('a request with a body', () => {
     expect(barrier).not.toHaveBeenCalled();
   });
 
-  it('is admitted when its user was made elsewhere a moment ago', async () => {
+  it('is admitted if its user was just created on another node', async () => {
     const { authentication, barrier, machine, requestOf } = aGate();
     barrier.mockImplementation(() => {
       const user = { userId: 'eve', email: 'eve@example.com', name: null, passwordHash: 'x', isAdmin: false };
@@ -45,7 +45,7 @@ describe('a request with a body', () => {
     await expect(authentication.admit(requestOf('eve'))).resolves.toBeUndefined();
   });
 
-  it('is not admitted without a token of ours, or when its user is nobody', async () => {
+  it('is rejected if its token is invalid or its user does not exist', async () => {
     const { authentication, barrier, requestOf } = aGate();
     const forged = { headers: { authorization: 'Bearer a.b.c' }, context: aContext() } as unknown as ContextRequest;
     await expect(authentication.admit(forged)).rejects.toMatchObject({ code: 'unauthenticated' });

@@ -28,7 +28,8 @@ export class AuthController {
     operationId: 'login',
     summary: 'Log in',
     description:
-      'E-mail and password for a pair of tokens. Failures are limited for each account, each address, and each account from one address.',
+      'Exchanges an email address and password for an access token and a refresh token. Failed attempts are rate ' +
+      'limited per account, per IP address, and per combination of the two.',
   })
   @ApiResponse({ status: 200, type: LoggedInDto, description: 'OK' })
   @CredentialProblems('invalid-credentials', 'forbidden')
@@ -42,8 +43,10 @@ export class AuthController {
   @NoStore()
   @ApiOperation({
     operationId: 'refreshTokens',
-    summary: 'Exchange a refresh token for a new pair',
-    description: 'A refresh token works once. Seen twice it may have been stolen: the whole login ends.',
+    summary: 'Refresh tokens',
+    description:
+      'Exchanges a refresh token for a new token pair. Each refresh token can be used once. Reusing one ends the ' +
+      'session, because the token may have been stolen.',
   })
   @ApiResponse({ status: 200, type: TokenPairDto, description: 'OK' })
   @CredentialProblems('unauthenticated', 'token-expired', 'token-reused')
@@ -57,7 +60,7 @@ export class AuthController {
   @ApiOperation({
     operationId: 'logout',
     summary: 'Log out',
-    description: 'Ends the login that the refresh token belongs to. A login that has ended already is no mistake.',
+    description: 'Ends the session that the refresh token belongs to. Succeeds even if the session has already ended.',
   })
   @ApiResponse({ status: 204, description: 'Done' })
   @CredentialProblems()
@@ -72,7 +75,7 @@ export class AuthController {
   @ApiOperation({
     operationId: 'registerUser',
     summary: 'Create a user',
-    description: 'The same as POST /v1/users. System administrators only.',
+    description: 'An alias for POST /v1/users. System administrators only.',
   })
   @Writes(UserDto, { status: 201, problems: ['email-taken'] })
   register(@Body() dto: CreateUserDto, @Ctx() context: RequestContext) {

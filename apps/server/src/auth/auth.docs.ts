@@ -2,7 +2,7 @@ import { Header, applyDecorators } from '@nestjs/common';
 import { Problems } from '../common/http/problem-docs';
 import type { ProblemCode } from '../common/problems/problems';
 
-/** Answers with tokens must not be cached (RFC 6749, section 5.1). */
+/** Responses that contain tokens must not be cached (RFC 6749, section 5.1). */
 export const NoStore = () => Header('Cache-Control', 'no-store');
 
 export const CredentialProblems = (...codes: readonly ProblemCode[]) =>

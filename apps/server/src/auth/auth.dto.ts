@@ -18,7 +18,7 @@ export class RefreshTokenDto {
   @ApiProperty({
     maxLength: 200,
     example: 'q1w2e3r4t5y6u7i8o9p0aQ.bWFueSByYW5kb20gY2hhcmFjdGVycyBzdGFuZCBoZXJlISE',
-    description: 'The newest refresh token of the login.',
+    description: "The session's most recent refresh token.",
   })
   @IsString()
   @MaxLength(200)
@@ -26,10 +26,10 @@ export class RefreshTokenDto {
 }
 
 export class TokenPairDto {
-  @ApiProperty({ description: 'For the header Authorization: Bearer <accessToken>.' })
+  @ApiProperty({ description: 'Send this token in the header `Authorization: Bearer <accessToken>`.' })
   readonly accessToken: string;
 
-  @ApiProperty({ description: 'Good once, for the next pair. Used twice it ends the whole login.' })
+  @ApiProperty({ description: 'A single-use token for obtaining the next token pair. Reusing it ends the session.' })
   readonly refreshToken: string;
 
   @ApiProperty({ enum: ['Bearer'] })

@@ -4,9 +4,9 @@ import { endSession } from './commands/end-session.command';
 import { purgeExpiredSessions } from './commands/purge-expired-sessions.command';
 import { renewSession } from './commands/renew-session.command';
 
-/** The table of refresh families is registered by users, whose changes end logins. */
+/** The users feature registers the refresh families table, because changes to users end their sessions. */
 export const authFeature: Feature = {
   commands: [beginSession, renewSession, endSession, purgeExpiredSessions],
-  tags: { Authentication: 'Log in, stay logged in, log out.' },
+  tags: { Authentication: 'Log in, refresh tokens and log out.' },
   module: async () => (await import('./auth.module.js')).AuthModule,
 };

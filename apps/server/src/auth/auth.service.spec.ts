@@ -19,7 +19,7 @@ import type { SecurityNotice, SecurityNotices } from '../users/security-notices'
 const refreshTokenTtlMs = 60 * 60_000;
 const email = 'Adam@Example.com ';
 const password = 'correct horse';
-/** At bcrypt's lowest cost, so that many failures take no time. */
+/** Uses bcrypt's lowest cost, to keep tests with many failed logins fast. */
 const cheapHash = hash(createHash('sha256').update(password).digest('base64'), 4);
 
 interface Given {
@@ -54,8 +54,8 @@ async function aService({ authRules = 'standard', members = 1, rateLimitAdmin }:
   return { machine, service, told };
 }
 
-describe('logging in', () => {
-  it('gives a pair of tokens and the user, without any hash', async () => {
+describe('login', () => {
+  it('returns a token pair and the user, without the password hash', async () => {
     const { service } = await aService();
     const answer = await service.login({ email, password }, aContext());
     expect(answer).toMatchObject({
@@ -66,7 +66,7 @@ describe('logging in', () => {
     expect(Object.keys(answer.user)).not.toContain('passwordHash');
   });
 
-  it('tells the log of requests who came in, by password and by refresh token', async () => {
+  it('sets the actor for the access log on login and on refresh', async () => {
     const { service } = await aService();
     const [login, refresh] = [aContext(), aContext()];
     const { refreshToken } = await service.login({ email, password }, login);
@@ -74,7 +74,7 @@ describe('logging in', () => {
     expect([login.actorId, refresh.actorId]).toEqual(['adam', 'adam']);
   });
 
-  it('answers a wrong password and an unknown e-mail alike and leaves nothing in the log', async () => {
+  it('returns the same error for a wrong password and an unknown email address, and writes no log entry', async () => {
     const { machine, service } = await aService();
     const { index } = machine;
     const refusal = { code: 'invalid-credentials', detail: {} };
@@ -83,7 +83,7 @@ describe('logging in', () => {
     expect(machine.index).toBe(index);
   });
 
-  it('is limited for each user together with renewals, which leave the token good', async () => {
+  it('shares a per-user rate limit with refreshes, and a limited refresh token stays valid', async () => {
     const { machine, service } = await aService({ rateLimitAdmin: 3 });
     const { refreshToken: first } = await service.login({ email, password }, aContext());
     const { refreshToken } = await service.refresh(first, aContext());
@@ -100,7 +100,7 @@ describe('logging in', () => {
   const failing = (service: AuthService, address: string) =>
     service.login({ email, password: 'wrong' }, aContext({ address })).catch((error) => error.code);
 
-  it('closes an account to an address after ten failures, even to the right password', async () => {
+  it('locks an account for an IP address after ten failures, even with the right password', async () => {
     const { service } = await aService();
     const codes = await Promise.all(Array.from({ length: 12 }, () => failing(service, '198.51.100.1')));
     expect(codes.filter((code) => code === 'invalid-credentials')).toHaveLength(10);
@@ -112,14 +112,14 @@ describe('logging in', () => {
     });
   });
 
-  it('lets the owner in elsewhere while somebody guesses', async () => {
+  it('lets the owner log in from another address while one address is locked out', async () => {
     const { service } = await aService();
     for (let n = 0; n < 50; n += 1) await failing(service, '198.51.100.1');
     const atHome = aContext({ address: '192.0.2.1' });
     await expect(service.login({ email, password }, atHome)).resolves.toMatchObject({ user: { id: 'adam' } });
   });
 
-  it('closes an account to everybody after fifty failures in an hour, whoever logs in in between', async () => {
+  it('locks an account for all addresses after fifty failures in an hour, despite successful logins in between', async () => {
     const { service } = await aService();
     const codes: string[] = [];
     for (let n = 0; n < 52; n += 1) {
@@ -132,14 +132,14 @@ describe('logging in', () => {
     await expect(blocked).rejects.toMatchObject({ code: 'rate-limited' });
   });
 
-  it('divides those fifty among the nodes, which cannot tell each other without Redis', async () => {
+  it('divides the limit of fifty among the nodes, which share no counters without Redis', async () => {
     const { service } = await aService({ members: 5 });
     const codes: string[] = [];
     for (let n = 0; n < 11; n += 1) codes.push(await failing(service, `198.51.100.${n}`));
     expect(codes).toEqual([...Array<string>(10).fill('invalid-credentials'), 'rate-limited']);
   });
 
-  it('begins to count anew after a success', async () => {
+  it('resets the failure count after a successful login', async () => {
     const { service } = await aService();
     const wrong = () => service.login({ email, password: 'wrong' }, aContext()).catch((error) => error.code);
     for (let n = 0; n < 9; n += 1) await wrong();
@@ -148,20 +148,20 @@ describe('logging in', () => {
     await expect(service.login({ email, password }, aContext())).resolves.toMatchObject({ user: { id: 'adam' } });
   });
 
-  it('lets many right ones in at the same time', async () => {
+  it('accepts many concurrent valid logins', async () => {
     const { machine, service } = await aService();
     await Promise.all(Array.from({ length: 40 }, () => service.login({ email, password }, aContext())));
     expect(machine.state.of(refreshFamilies).size).toBe(40);
   });
 
-  it('counts no success against an address', async () => {
+  it('does not count successful logins against an address', async () => {
     const { service } = await aService();
     for (let n = 0; n < 101; n += 1) await service.login({ email, password }, aContext());
     const refusal = { code: 'invalid-credentials' };
     await expect(service.login({ email, password: 'wrong' }, aContext())).rejects.toMatchObject(refusal);
   });
 
-  it('closes a network after a hundred failures, and no other network', async () => {
+  it('locks out a network after a hundred failures, without affecting other networks', async () => {
     const { machine, service } = await aService();
     const passwordHash = await cheapHash;
     for (let n = 0; n < 12; n += 1) {
@@ -171,7 +171,7 @@ describe('logging in', () => {
     const codes: string[] = [];
     for (let n = 0; n < 102; n += 1) {
       const context = aContext({ address: `2001:db8::${n.toString(16)}` });
-      // One account after the other, so that it is not the account that is closed.
+      // Cycle through the accounts, so that no per-account limit is reached.
       const guess = { email: `user-${n % 12}@example.com`, password: 'wrong' };
       codes.push(await service.login(guess, context).catch((error) => error.code));
     }
@@ -184,11 +184,11 @@ describe('logging in', () => {
   });
 });
 
-describe('a login by the strict rules', () => {
+describe('session lifetime', () => {
   const hourMs = 3_600_000;
   afterEach(() => jest.useRealTimers());
 
-  it('ends after half an hour without a renewal, and after twelve hours however often it is renewed', async () => {
+  it('is 30 minutes idle and twelve hours in total with AUTH_RULES=strict', async () => {
     const { machine, service } = await aService({ authRules: 'strict' });
     const login = await service.login({ email, password }, aContext());
     const [family] = machine.state.of(refreshFamilies).all();
@@ -207,7 +207,7 @@ describe('a login by the strict rules', () => {
     await expect(service.refresh(last.refreshToken, aContext())).rejects.toMatchObject({ code: 'token-expired' });
   });
 
-  it('is as long as it was by the standard ones', async () => {
+  it('is the refresh token lifetime with AUTH_RULES=standard', async () => {
     const { machine, service } = await aService();
     await service.login({ email, password }, aContext());
     const [family] = machine.state.of(refreshFamilies).all();
@@ -215,8 +215,8 @@ describe('a login by the strict rules', () => {
   });
 });
 
-describe('refreshing', () => {
-  it('gives a new pair each time, and ends the login and has the user told when a token comes twice', async () => {
+describe('refresh', () => {
+  it('rotates the token pair, and ends the session and notifies the user if a token is reused', async () => {
     const { service, told } = await aService();
     const first = await service.login({ email, password }, aContext());
     const second = await service.refresh(first.refreshToken, aContext());
@@ -228,7 +228,7 @@ describe('refreshing', () => {
     expect(told).toEqual([{ ...notice, requestId: expect.any(String) }]);
   });
 
-  it('lets one of two at the same time through, and takes the other for a thief', async () => {
+  it('accepts one of two concurrent refreshes and treats the other as token reuse', async () => {
     const { machine, service } = await aService();
     const { refreshToken } = await service.login({ email, password }, aContext());
     const outcomes = await Promise.all(
@@ -243,7 +243,7 @@ describe('refreshing', () => {
     expect(machine.state.of(refreshFamilies).size).toBe(0);
   });
 
-  it('refuses a stranger without a trace in the log', async () => {
+  it('rejects an unknown token without writing a log entry', async () => {
     const { machine, service } = await aService();
     const { index } = machine;
     for (const token of ['', 'nonsense', `${'a'.repeat(22)}.${'b'.repeat(43)}`])
@@ -252,8 +252,8 @@ describe('refreshing', () => {
   });
 });
 
-describe('logging out', () => {
-  it('ends the login by any of its tokens and says nothing of tokens it does not know', async () => {
+describe('logout', () => {
+  it('ends the session with any of its refresh tokens, and ignores unknown tokens', async () => {
     const { machine, service } = await aService();
     const first = await service.login({ email, password }, aContext());
     const second = await service.refresh(first.refreshToken, aContext());

@@ -33,8 +33,8 @@ interface PresentedToken {
 }
 
 /**
- * The guard runs no read barrier for public routes. Each of these runs one itself, because a user or login created on
- * another node might not be here yet.
+ * The guard runs no read barrier for public routes, so these methods run their own. Otherwise a user or session just
+ * created on another node might be missing.
  */
 @Injectable()
 export class AuthService {
@@ -57,7 +57,7 @@ export class AuthService {
 
   async login({ email, password }: LoginDto, context: RequestContext, isBound = false): Promise<LoggedInDto> {
     await this.consensus.barrier(linearizable, context.deadline);
-    // Checked before the password, so that a certificate of another user does not even allow a guess.
+    // Checked first, so that another user's certificate cannot be used to guess the password.
     requireOwnCertificate(context, normalizeEmail(email));
     const user = await this.credentials.check(email, password, context);
     if (user.suspendedAt) reject('forbidden', suspendedDetail);
@@ -73,15 +73,18 @@ export class AuthService {
     return { ...this.#pair(user.id, token, { ttlMs, isBound }), user: publicUser(user) };
   }
 
-  /** Where people have company accounts, a password may be only for the night when the provider is away. */
+  /** With SSO, password login can be restricted to administrators as a fallback for provider outages. */
   #requirePasswordLogin(user: UserEntity, { requestId }: RequestContext): void {
     const { passwordLogin, oidcName } = this.environment;
     if (passwordLogin === 'everybody') return;
-    if (!user.isAdmin) reject('forbidden', `Passwords are for administrators here: sign in with ${oidcName}.`);
+    if (!user.isAdmin) reject('forbidden', `Password login is restricted to administrators. Sign in with ${oidcName}.`);
     this.notices.send({ kind: 'password-used', userId: user.id, email: user.email, actorId: user.id, requestId });
   }
 
-  /** The answer for a login that another command has begun. `isBound`: for a browser, whose tokens end with the login. */
+  /**
+   * Builds the login response for a session that another command started. Set `isBound` for a browser, whose access
+   * tokens are revoked with the session.
+   */
   begun(
     userId: string,
     token: RefreshToken,
@@ -98,19 +101,22 @@ export class AuthService {
   }
 
   /**
-   * Extends the login of a browser without a new refresh token: its tabs share one, and a new one would end the login of
-   * the others.
+   * Extends a browser session without rotating its refresh token. All tabs share the token, so rotating it would sign
+   * the other tabs out.
    */
   extend(refreshToken: string, context: RequestContext): Promise<TokenPairDto> {
     return this.#renew(refreshToken, (token) => token, context, true);
   }
 
-  /** Returns an access token for a browser without extending its login; undefined when there is no such login. */
+  /**
+   * Issues an access token for a browser without extending its session. Returns undefined if the session does not
+   * exist.
+   */
   async resume(refreshToken: string, context: RequestContext): Promise<TokenPairDto | undefined> {
     const token = readRefreshToken(refreshToken);
     if (!token) return undefined;
     const find = () => this.consensus.state.of(refreshFamilies).get(token.familyId);
-    // A login that this node knows needs no barrier, so reading works without a leader.
+    // Skip the barrier if this node knows the session, so that reads work without a leader.
     if (!find()) await this.consensus.barrier(linearizable, context.deadline);
     const family = find();
     const leftMs = family?.tokenHash === token.tokenHash ? Date.parse(family.expiresAt) - this.consensus.now : 0;
@@ -127,7 +133,8 @@ export class AuthService {
     isBound: boolean,
   ): Promise<TokenPairDto> {
     const presented = await this.#findPresented(refreshToken, context);
-    if (!presented) return reject('unauthenticated', 'The refresh token is of no login, or of one that has ended.');
+    if (!presented)
+      return reject('unauthenticated', 'The refresh token is invalid or its session has ended. Log in again.');
     const { token, family } = presented;
     requireOwnCertificate(context, this.consensus.state.of(users).get(family.userId)?.email ?? '');
     await this.#count(family.userId);
@@ -141,7 +148,7 @@ export class AuthService {
     return this.#pair(userId, next, { ttlMs, isBound });
   }
 
-  /** Each login is an entry of the log, and no guard limits requests without an access token. */
+  /** Rate limited here, because each login writes a log entry and no guard limits requests without an access token. */
   async #count(userId: string): Promise<void> {
     const allowance = await this.#limit?.consume(userId);
     if (allowance && !allowance.isAllowed) throw rateLimited(allowance.resetMs);
@@ -160,7 +167,9 @@ export class AuthService {
     if (presented) await this.consensus.execute(endSession, { familyId: presented.family.id }, context);
   }
 
-  /** Returns the token if its family still exists. Others are refused, or anybody could fill the log with them. */
+  /**
+   * Returns the token only if its family exists. Otherwise anyone could fill the Raft log by sending made-up tokens.
+   */
   async #findPresented(refreshToken: string, { deadline }: RequestContext): Promise<PresentedToken | undefined> {
     const token = readRefreshToken(refreshToken);
     if (!token) return undefined;
@@ -181,7 +190,10 @@ const strictLifetimeMs = 12 * 60 * minuteMs;
 
 type Terms = Pick<Environment, 'refreshTokenTtlMs' | 'authRules'>;
 
-/** How long a login that begins or is renewed now lasts without another renewal. Rejects `token-expired`. */
+/**
+ * Returns how long a session that starts or is renewed now stays valid without another renewal. Rejects with
+ * `token-expired`.
+ */
 export function sessionTtlMs(
   { refreshTokenTtlMs, authRules }: Terms,
   renewed?: { readonly createdAt: string; readonly now: number },
@@ -190,5 +202,7 @@ export function sessionTtlMs(
   const ttlMs = Math.min(refreshTokenTtlMs, strictIdleMs);
   if (!renewed) return ttlMs;
   const leftMs = Date.parse(renewed.createdAt) + strictLifetimeMs - renewed.now;
-  return leftMs > 0 ? Math.min(ttlMs, leftMs) : reject('token-expired', 'This login is over: log in again.');
+  return leftMs > 0
+    ? Math.min(ttlMs, leftMs)
+    : reject('token-expired', 'This session has reached its maximum lifetime. Log in again.');
 }

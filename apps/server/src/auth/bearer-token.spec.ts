@@ -3,7 +3,7 @@ import { bearerToken } from './jwt.strategy';
 const tokenIn = (authorization?: string) =>
   bearerToken({ headers: authorization === undefined ? {} : { authorization } });
 
-describe('the token of a request', () => {
+describe('bearerToken', () => {
   it.each([
     ['Bearer a.b.c', 'a.b.c'],
     ['bearer a.b.c', 'a.b.c'],
@@ -13,11 +13,11 @@ describe('the token of a request', () => {
     ['Basic a.b.c', null],
     ['', null],
     [undefined, null],
-  ])('in %j is %j', (authorization, token) => {
+  ])('parses %j as %j', (authorization, token) => {
     expect(tokenIn(authorization)).toBe(token);
   });
 
-  it('is not looked for in what is too long to hold one', () => {
+  it('ignores an oversized header', () => {
     expect(tokenIn(`Bearer ${'a'.repeat(4089)}`)).toHaveLength(4089);
     expect(tokenIn(`Bearer ${'a'.repeat(4090)}`)).toBeNull();
   });

@@ -7,11 +7,11 @@ import { ExpiredSessions } from './expired-sessions';
 
 const noon = Date.UTC(2026, 5, 1, 12);
 
-describe('the task to purge expired logins', () => {
+describe('ExpiredSessionPurge', () => {
   beforeEach(() => jest.useFakeTimers({ now: noon, doNotFake: ['nextTick', 'setImmediate', 'queueMicrotask'] }));
   afterEach(() => jest.useRealTimers());
 
-  it('proposes only when something has expired', async () => {
+  it('proposes a purge only when a session has expired', async () => {
     const machine = aMachineWithUsers();
     const task = new ExpiredSessions(aConsensus(machine).consensus, {} as LeaderTasks);
     const login = { userId: 'adam', tokenHash: 'hash', checkedPasswordHash: 'adam-hash' };

@@ -8,12 +8,15 @@ import { refreshFamilies } from '../users/refresh-families.table';
 import { purgeExpiredSessions } from './commands/purge-expired-sessions.command';
 import { TableWalk } from '../consensus/state/table-walk';
 
-/** With two rounds a second, 100,000 logins take less than two minutes. Until then an expired one is refused anyway. */
+/**
+ * At two batches per second, scanning 100,000 sessions takes under two minutes. Expired sessions are rejected in the
+ * meantime anyway.
+ */
 const rowsAtOnce = 500;
 
 @Injectable()
 export class ExpiredSessions implements LeaderTask, OnModuleInit {
-  readonly name = 'purge expired logins';
+  readonly name = 'purge expired sessions';
   readonly #walk = new TableWalk<RefreshFamilyEntity>(rowsAtOnce, ({ id }) => id);
 
   constructor(

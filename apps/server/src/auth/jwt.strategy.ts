@@ -8,7 +8,7 @@ import type { IncomingMessage } from 'node:http';
 
 export const unknownSecret = 'the token is signed with an unknown secret';
 
-/** Verifies `Authorization: Bearer <access token>` with the secret that the token's `kid` names. */
+/** Verifies `Authorization: Bearer <access token>` with the secret identified by the token's `kid`. */
 @Injectable()
 export class JwtStrategy extends PassportStrategy(Strategy, 'jwt') {
   constructor(secrets: AccessTokenSecrets) {
@@ -21,13 +21,13 @@ export class JwtStrategy extends PassportStrategy(Strategy, 'jwt') {
       secretOrKeyProvider: (_request, token: string, done) => {
         const secret = secrets.find(kidOf(token));
         if (secret === undefined) done(new Error(unknownSecret));
-        // passport-jwt hands it on as it is; its type knows no key objects.
+        // passport-jwt passes the key through unchanged, but its types do not allow a KeyObject.
         else done(null, secret as unknown as Buffer);
       },
     });
   }
 
-  /** Whether there still is such a user and login is for the state to say. */
+  /** Only parses the claims. The caller checks in the state that the user and session still exist. */
   validate({ sub, sid, bound, exp }: Readonly<Record<string, unknown>>): VerifiedToken | false {
     if (typeof sub !== 'string') return false;
     const familyId = typeof sid === 'string' ? sid : null;
@@ -46,10 +46,13 @@ function kidOf(token: string): string {
 }
 
 const scheme = 'bearer ';
-/** Ours have some 400 characters. */
+/** Our access tokens are about 400 characters long. */
 const longestHeader = 4096;
 
-/** The token in `Authorization: Bearer <token>`, or null. passport-jwt looks for it in quadratic time. */
+/**
+ * Returns the token from `Authorization: Bearer <token>`, or null. Replaces the passport-jwt extractor, which takes
+ * quadratic time.
+ */
 export function bearerToken({ headers }: Pick<IncomingMessage, 'headers'>): string | null {
   const { authorization = '' } = headers;
   if (authorization.length > longestHeader) return null;

@@ -12,7 +12,7 @@ import { OlderFingerprints } from './older-fingerprints';
 
 const hashes = { mine: 'm'.repeat(43), other: 'o'.repeat(43) };
 
-it('a request is recognised when it is repeated, before and after an upgrade, and its plain hash does not stay', async () => {
+it('recognizes a retried request before and after an upgrade, and replaces its unkeyed hash', async () => {
   const machine = aMachineWithMembers(webhooksFeature);
   const { window, state } = machine.machine;
   const { consensus } = aConsensus(machine);

@@ -16,14 +16,14 @@ const markRows = `UPDATE command_outcomes SET fingerprint = marked.fingerprint
   FROM unnest($1::bigint[], $2::text[]) AS marked (index, fingerprint) WHERE command_outcomes.index = marked.index`;
 
 /**
- * Older releases stored a plain hash of each request with an Idempotency-Key, from which a weak password can be found
- * by trying. When the last of them is gone, this replaces what they have stored by marks, in memory and in the database.
+ * Earlier releases stored an unkeyed hash of each request with an Idempotency-Key, which allows brute-forcing a weak
+ * password. Once all nodes are upgraded, this replaces those hashes with keyed ones, in memory and in the database.
  */
 @Injectable()
 export class OlderFingerprints implements OnApplicationBootstrap, OnModuleDestroy {
   readonly #marks: RequestMarks;
   #timer: NodeJS.Timeout | undefined;
-  /** Rounds in which there was nothing left. */
+  /** Consecutive rounds that found nothing to replace. */
   #idleRounds = 0;
 
   constructor(
@@ -51,13 +51,13 @@ export class OlderFingerprints implements OnApplicationBootstrap, OnModuleDestro
       this.#idleRounds = found === 0 ? this.#idleRounds + 1 : 0;
       if (this.#idleRounds > 1) clearInterval(this.#timer);
     } catch (error) {
-      this.logger.warn({ err: error }, 'older hashes of requests could not be replaced; the next round tries again');
+      this.logger.warn({ err: error }, 'could not replace legacy request hashes, will retry');
     }
   }
 
   /**
-   * Returns how many were found; undefined if it is too early. A member may still have proposed some when the cluster
-   * version was raised.
+   * Returns the number of hashes replaced, or undefined if the cluster is not upgraded yet. Runs repeatedly, because
+   * entries with unkeyed hashes may still be in flight when the cluster version is raised.
    */
   async replace(): Promise<number | undefined> {
     if (!this.node.isStarted || this.node.machine.state.clusterVersion < markedSince) return undefined;

@@ -1,7 +1,7 @@
 import { hashProgramToken, isProgramToken, mintProgramToken } from './program-token';
 
-describe('a token for programs', () => {
-  it('is known by its form, and no two are the same', () => {
+describe('an API token', () => {
+  it('has a recognizable format and is unique', () => {
     const [one, other] = [mintProgramToken(), mintProgramToken()];
     expect([one, other].every(isProgramToken)).toBe(true);
     expect(hashProgramToken(one)).toMatch(/^[0-9a-f]{64}$/);
@@ -9,7 +9,7 @@ describe('a token for programs', () => {
   });
 
   it.each(['', 'cgt_', 'cfg_'.padEnd(47, 'x'), `${mintProgramToken()}x`, `${mintProgramToken()}\n`])(
-    'is not %j',
+    'does not match %j',
     (text) => expect(isProgramToken(text)).toBe(false),
   );
 });

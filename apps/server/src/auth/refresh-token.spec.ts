@@ -1,21 +1,21 @@
 import { mintRefreshToken, readRefreshToken } from './refresh-token';
 
 describe('a refresh token', () => {
-  it('is read back as the token that was minted', () => {
+  it('parses to the same value that was minted', () => {
     const token = mintRefreshToken();
     expect(readRefreshToken(token.text)).toEqual(token);
     expect(token.familyId).toMatch(/^[0-9a-f]{64}$/);
     expect(token.tokenHash).toMatch(/^[0-9a-f]{64}$/);
   });
 
-  it('keeps its family from token to token and nothing else', () => {
+  it('keeps its family but gets a new secret on rotation', () => {
     const first = mintRefreshToken();
     const second = mintRefreshToken(first.family);
     expect(second.familyId).toBe(first.familyId);
     expect(second.tokenHash).not.toBe(first.tokenHash);
   });
 
-  it('shows neither half in what the log is told', () => {
+  it('exposes neither half in the hashes written to the log', () => {
     const { text, familyId, tokenHash } = mintRefreshToken();
     for (const half of text.split('.')) expect(`${familyId} ${tokenHash}`).not.toContain(half);
   });
@@ -27,5 +27,5 @@ describe('a refresh token', () => {
     `${'a'.repeat(22)}.${'b'.repeat(42)}`,
     `${'a'.repeat(22)}.${'b'.repeat(43)}\n`,
     'a'.repeat(200),
-  ])('is not %j', (text) => expect(readRefreshToken(text)).toBeUndefined());
+  ])('does not match %j', (text) => expect(readRefreshToken(text)).toBeUndefined());
 });

@@ -1,8 +1,8 @@
 import { createHash, randomBytes } from 'node:crypto';
 
 /**
- * `<family>.<secret>`, both random. Log and database contain only their hashes. The family stays the same from token to
- * token, so an old token still shows which login it belongs to.
+ * A token in the format `<family>.<secret>`, both random. The log and the database store only hashes. The family
+ * survives rotation, so an old token still identifies its session.
  */
 export interface RefreshToken {
   readonly text: string;
@@ -21,12 +21,12 @@ const toRefreshToken = (family: string, text: string): RefreshToken => ({
   tokenHash: sha256(text),
 });
 
-/** The first token of a new family, or the next one of a known family. */
+/** Creates the first token of a new family, or the next token of the given family. */
 export function mintRefreshToken(family = randomBytes(16).toString('base64url')): RefreshToken {
   return toRefreshToken(family, `${family}.${randomBytes(32).toString('base64url')}`);
 }
 
-/** Parses the token that a caller sent; undefined when it has another format. */
+/** Parses a token sent by a client. Returns undefined if it is malformed. */
 export function readRefreshToken(text: string): RefreshToken | undefined {
   const family = form.exec(text)?.[1];
   return family === undefined ? undefined : toRefreshToken(family, text);

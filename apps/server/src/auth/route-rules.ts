@@ -11,14 +11,14 @@ import {
 } from '../consensus/access.decorators';
 import type { Permission } from '../consensus/command';
 
-/** The rules of a route, from its decorators. */
+/** The access rules of a route, read from its decorators. */
 export interface RouteRules {
   readonly isPublic: boolean;
   readonly permission: Permission | undefined;
   readonly isChange: boolean;
   readonly isCheckedAgainOnApply: boolean;
   readonly isForPrograms: boolean;
-  /** Whether the handler has a parameter with `@Query()` or `@Body()`, whose DTO then says what it takes. */
+  /** Whether the handler has a `@Query()` or `@Body()` parameter. If so, its DTO defines the accepted input. */
   readonly takesQuery: boolean;
   readonly takesBody: boolean;
 }

@@ -4,7 +4,9 @@ export interface RequestStrategy {
   authenticate(request: Request, options?: object): unknown;
 }
 
-/** The callbacks with which a strategy ends. Passport adds them to a copy of the strategy for each request. */
+/**
+ * The callbacks through which a strategy reports its result. Passport adds them to a per-request copy of the strategy.
+ */
 interface Ending {
   success(user: unknown): void;
   fail(reason?: unknown): void;
@@ -13,8 +15,8 @@ interface Ending {
 }
 
 /**
- * Runs one passport strategy for one request, as `passport-strategy` specifies, and returns the user. Passport has only
- * one registry per process, so two nodes in one process would use each other's strategies.
+ * Runs a passport strategy for one request, as `passport-strategy` specifies, and returns the user. This bypasses
+ * passport's process-wide registry, in which two nodes in one process would share strategies.
  */
 export function runStrategy(
   strategy: RequestStrategy,

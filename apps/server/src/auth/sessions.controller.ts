@@ -18,7 +18,11 @@ export class SessionsController {
 
   @Get()
   @Requires(anyUser)
-  @ApiOperation({ operationId: 'listSessions', summary: 'List your logins', description: 'Those that have not ended.' })
+  @ApiOperation({
+    operationId: 'listSessions',
+    summary: 'List your sessions',
+    description: 'Returns your active sessions.',
+  })
   @Reads(PageOf(SessionDto), { list: true, problems: ['forbidden'] })
   list(@Query() query: PageQuery, @Ctx() context: RequestContext) {
     return this.sessions.list(query, context);
@@ -29,8 +33,10 @@ export class SessionsController {
   @HttpCode(204)
   @ApiOperation({
     operationId: 'endSessions',
-    summary: 'End your logins',
-    description: 'One of them or all, with the password once more. One that has ended already is no mistake.',
+    summary: 'End your sessions',
+    description:
+      'Ends one or all of your sessions. Requires your password unless you sign in with SSO. Succeeds even if the ' +
+      'session has already ended.',
   })
   @ApiResponse({ status: 204, description: 'Done' })
   @CredentialProblems('unauthenticated', 'token-expired', 'forbidden', 'invalid-credentials')

@@ -7,16 +7,16 @@ const sessionId = {
 };
 
 export class SessionDto {
-  @ApiProperty({ ...sessionId, description: 'Names the login; of no use to who wants to be logged in.' })
+  @ApiProperty({ ...sessionId, description: 'The session ID. It cannot be used to authenticate.' })
   readonly id: string;
 
-  @ApiProperty({ description: 'Whether the access token of this request is of this login.' })
+  @ApiProperty({ description: 'Whether this request was made with an access token of this session.' })
   readonly isCurrent: boolean;
 
-  @ApiProperty({ format: 'date-time', description: 'When the password was given.' })
+  @ApiProperty({ format: 'date-time', description: 'When the user logged in.' })
   readonly createdAt: string;
 
-  @ApiProperty({ format: 'date-time', description: 'When it ends, unless it is renewed before.' })
+  @ApiProperty({ format: 'date-time', description: 'When the session expires unless it is renewed.' })
   readonly expiresAt: string;
 }
 
@@ -25,16 +25,19 @@ export class EndSessionsDto {
     maxLength: 128,
     format: 'password',
     example: 'correct horse battery staple',
-    description: 'Needed unless you sign in with the company account.',
+    description: 'Your password. Required unless you sign in with SSO.',
   })
   @ValidateIf((_dto, value) => value !== undefined)
   @IsString()
   @MaxLength(128)
   readonly currentPassword?: string;
 
-  @ApiPropertyOptional({ ...sessionId, description: 'Only this one; without it all of them, this one too.' })
+  @ApiPropertyOptional({
+    ...sessionId,
+    description: 'The session to end. If omitted, all your sessions end, including the current one.',
+  })
   @ValidateIf((_dto, value) => value !== undefined)
   @IsString()
-  @Matches(/^[0-9a-f]{64}$/, { message: 'sessionId must be the id of a session' })
+  @Matches(/^[0-9a-f]{64}$/, { message: 'sessionId must be a session ID' })
   readonly sessionId?: string;
 }

@@ -15,7 +15,7 @@ import { requireActor } from '../users/users.permissions';
 import { endSession } from './commands/end-session.command';
 import type { EndSessionsDto, SessionDto } from './sessions.dto';
 
-/** Lists and ends the logins of the caller. */
+/** Lists and ends the caller's sessions. */
 @Injectable()
 export class SessionsService {
   constructor(
@@ -36,17 +36,17 @@ export class SessionsService {
     );
   }
 
-  /** Ending a login that does not exist, or belongs to somebody else, does nothing and is no error. */
+  /** Does nothing if the session does not exist or belongs to another user. */
   async end({ currentPassword, sessionId }: EndSessionsDto, context: RequestContext): Promise<void> {
     const user = requireActor(this.consensus.state, context);
-    // Whoever signs in with the company's account knows no password here.
+    // SSO users have no password to confirm.
     if (currentPassword !== undefined)
       await this.credentials.check(user.email, currentPassword, context).catch(namingCurrentPassword);
     else if (!hasAccount(this.consensus.state, user.id))
-      reject('validation-failed', { errors: [{ pointer: '/currentPassword', message: 'must be your password' }] });
+      reject('validation-failed', { errors: [{ pointer: '/currentPassword', message: 'is required' }] });
     const own = Array.from(this.consensus.state.of(refreshFamilies).list('byUser', [user.id]), ({ id }) => id);
     const ended = sessionId === undefined ? own : own.filter((id) => id === sessionId);
-    // One command for each login, with its own id.
+    // Send one command per session, each with its own command ID.
     await Promise.all(
       ended.map((familyId) =>
         this.consensus.execute(endSession, { familyId }, { ...context, commandId: randomUUID() }),
@@ -57,5 +57,5 @@ export class SessionsService {
 
 function namingCurrentPassword(error: unknown): never {
   if (!(error instanceof Rejected) || error.code !== 'invalid-credentials') throw error;
-  throw new Rejected(error.code, { errors: [{ pointer: '/currentPassword', message: 'is not your password' }] });
+  throw new Rejected(error.code, { errors: [{ pointer: '/currentPassword', message: 'is incorrect' }] });
 }

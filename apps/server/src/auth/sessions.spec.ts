@@ -26,8 +26,8 @@ const renew = (presented: number, familyId = 'family') => ({
 });
 const familyOf = (machine: MachineWithLog, familyId = 'family') => machine.state.of(refreshFamilies).get(familyId);
 
-describe('a login', () => {
-  it('begins a family that expires its time to live after the entry', () => {
+describe('beginSession', () => {
+  it("creates a token family that expires one TTL after the entry's timestamp", () => {
     const machine = aMachineWithUsers();
     const { events } = machine.append(beginSession, begin(), { at: noon });
     expect(familyOf(machine)).toEqual({
@@ -41,7 +41,7 @@ describe('a login', () => {
     expect(events).toMatchObject([{ type: 'session.begun', payload: { familyId: 'family', userId: 'adam' } }]);
   });
 
-  it('does not begin when the password was changed after it was checked, or the user is gone', () => {
+  it('is rejected if the password changed after it was checked, or the user was deleted', () => {
     const machine = aMachineWithUsers();
     machine.run(updateUser, { userId: 'adam', passwordHash: 'another', ifMatch: null }, asRoot);
     expect(machine.refused(beginSession, begin())).toBe('invalid-credentials');
@@ -50,7 +50,7 @@ describe('a login', () => {
     expect(machine.state.of(refreshFamilies).size).toBe(0);
   });
 
-  it('ends with the user, and with the password', () => {
+  it('creates a session that ends when the user is deleted or the password changes', () => {
     const machine = aMachineWithUsers();
     machine.run(beginSession, begin('of-adam', 'adam'));
     machine.run(beginSession, begin('of-edith', 'edith'));
@@ -60,7 +60,7 @@ describe('a login', () => {
     expect(machine.refused(renewSession, renew(1, 'of-edith'))).toBe('unauthenticated');
   });
 
-  it('displaces the one unused for longest when the user has too many', () => {
+  it('evicts the least recently used session if the user has too many', () => {
     const machine = aMachineWithUsers();
     machine.run(beginSession, begin('of-edith', 'edith'));
     for (let n = 0; n < maxSessionsOfUser; n += 1) machine.run(beginSession, begin(`f${n}`), { at: noon });
@@ -77,8 +77,8 @@ describe('a login', () => {
   });
 });
 
-describe('a renewal', () => {
-  it('replaces the token and begins the time to live anew', () => {
+describe('renewSession', () => {
+  it('rotates the token and restarts the TTL', () => {
     const machine = aMachineWithUsers();
     machine.run(beginSession, begin(), { at: noon });
     expect(machine.run(renewSession, renew(1), { at: noon + 59_999 })).toEqual({ userId: 'adam', reused: false });
@@ -86,7 +86,7 @@ describe('a renewal', () => {
     expect(machine.run(renewSession, renew(2))).toMatchObject({ reused: false });
   });
 
-  it('ends the whole family when a token is used twice, and that stays so', () => {
+  it('permanently ends the whole family when a token is reused', () => {
     const machine = aMachineWithUsers();
     machine.run(beginSession, begin());
     machine.run(beginSession, begin('another'));
@@ -98,13 +98,13 @@ describe('a renewal', () => {
     expect(familyOf(machine, 'another')).toBeDefined();
   });
 
-  it('is refused from the moment the token expires, before any purge', () => {
+  it('is rejected as soon as the token expires, even before a purge', () => {
     const machine = aMachineWithUsers();
     machine.run(beginSession, begin(), { at: noon });
     expect(machine.refused(renewSession, renew(1), { at: noon + ttlMs })).toBe('token-expired');
   });
 
-  it('says in the audit record whose login it was and never a hash', () => {
+  it('records the user but no token hash in the audit log', () => {
     const machine = aMachineWithUsers();
     machine.run(beginSession, begin());
     machine.run(renewSession, renew(1));
@@ -118,8 +118,8 @@ describe('a renewal', () => {
   });
 });
 
-describe('a logout', () => {
-  it('ends the family, and ending it again changes nothing', () => {
+describe('endSession', () => {
+  it('ends the family and is idempotent', () => {
     const machine = aMachineWithUsers();
     machine.run(beginSession, begin());
     expect(machine.run(endSession, { familyId: 'family' })).toEqual({ userId: 'adam' });
@@ -130,8 +130,8 @@ describe('a logout', () => {
   });
 });
 
-describe('the purge of expired logins', () => {
-  it('goes by the time of the entry, not by what the leader thought', () => {
+describe('purgeExpiredSessions', () => {
+  it("decides expiry by the entry's timestamp, not by the leader's list", () => {
     const machine = aMachineWithUsers();
     machine.run(beginSession, begin('early'), { at: noon });
     machine.run(beginSession, begin('late'), { at: noon + 1 });
@@ -142,7 +142,7 @@ describe('the purge of expired logins', () => {
     expect(familyOf(machine, 'late')).toBeDefined();
   });
 
-  it("is never a user's to propose", () => {
+  it('cannot be proposed by a user', () => {
     const machine = aMachineWithUsers();
     expect(() => machine.attempt(purgeExpiredSessions, { familyIds: [] }, asRoot)).toThrow('the node itself');
   });

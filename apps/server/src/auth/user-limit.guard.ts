@@ -12,7 +12,7 @@ import type { RequestLimits } from '../limits/request-limits';
 
 const windowMs = 60_000;
 
-/** Limits the requests of each user over all routes. Runs within the access guard, which knows the user. */
+/** Rate limits each user across all routes. Called by the access guard, once the user is known. */
 @Injectable()
 export class UserLimitGuard extends ThrottlerGuard {
   protected override headerPrefix = 'RateLimit';
@@ -35,7 +35,7 @@ export class UserLimitGuard extends ThrottlerGuard {
   }
 }
 
-/** The throttler counts in the limit that all nodes share. */
+/** Backs the throttler with the rate limit that all nodes share. */
 class SharedStorage implements ThrottlerStorage {
   constructor(private readonly limit: RequestLimit) {}
 

@@ -1,22 +1,23 @@
 import { LRUCache } from 'lru-cache';
 import { hash } from 'node:crypto';
 
-/** The content of a verified token. */
+/** The claims of a verified access token. */
 export interface VerifiedToken {
   readonly userId: string;
-  /** The login it was issued for; null when an older release issued it. */
+  /** The session that the token was issued for. Null for tokens issued by an earlier release. */
   readonly familyId: string | null;
-  /** Whether it ends with that login. */
+  /** Whether ending the session invalidates the token. */
   readonly isBound: boolean;
-  /** Seconds since the epoch, from which on the token is expired. */
+  /** Expiry time, in seconds since the epoch. */
   readonly expiresAt: number;
 }
 
 const mostKept = 10_000;
 
 /**
- * Tokens whose signature and claims were verified. These never change, because the secrets stay the same for the life
- * of the process; clock and user are checked with each request. The keys are hashes, so that no token stays in memory.
+ * Caches tokens whose signature and claims have been verified. The result cannot change, because the secrets are fixed
+ * for the life of the process. Expiry and the user are still checked on each request. Keys are hashed, so that no token
+ * stays in memory.
  */
 export class VerifiedTokens {
   readonly #kept = new LRUCache<string, VerifiedToken>({ max: mostKept });

@@ -7,7 +7,7 @@ import { requireOwnPage } from './own-page';
 import { pageFiles } from './page-files';
 import { SessionCookie } from './session-cookie';
 
-describe('the files of the console', () => {
+describe('console static files', () => {
   const folder = mkdtempSync(join(tmpdir(), 'config-guardian-pages-'));
   const app = express().use(pageFiles(folder));
   app.use((_request, response) => void response.status(200).send('went on'));
@@ -22,7 +22,7 @@ describe('the files of the console', () => {
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
   it.each(['/console', '/console/', '/console/projects/p/configs/app.settings', '/CONSOLE/x'])(
-    '%s is the page',
+    'serves index.html for %s',
     async (path) => {
       const { text, headers } = await request(app).get(path).expect(200);
       expect([text, headers['cache-control']]).toEqual(['<!doctype html>', 'no-cache']);
@@ -38,7 +38,7 @@ describe('the files of the console', () => {
     ['/console/', './assets/page-1a2b.js'],
     ['/console/schemas', './assets/page-1a2b.js'],
     ['/console/projects/p/configs/a.b', '../../../assets/page-1a2b.js'],
-  ])('%s names its files as they are reached from there, below any path of a proxy', async (path, file) => {
+  ])('uses relative asset URLs at %s, so that they work behind a proxy path prefix', async (path, file) => {
     writeFileSync(join(folder, 'index.html'), '<script src="./assets/page-1a2b.js"></script>');
     const { text } = await request(app).get(path).expect(200);
     expect(text).toBe(`<script src="${file}"></script>`);
@@ -46,7 +46,7 @@ describe('the files of the console', () => {
     expect(seen).toBe('/settings/console/assets/page-1a2b.js');
   });
 
-  it.each(['gzip', 'br', 'identity'])('a script comes in %s, for ever', async (coding) => {
+  it.each(['gzip', 'br', 'identity'])('serves a script with encoding %s as immutable', async (coding) => {
     const asked = request(app).get('/console/assets/page-1a2b.js').set('Accept-Encoding', coding).buffer();
     const { text, headers } = await asked.expect(200);
     expect(headers['content-encoding'] ?? 'identity').toBe(coding);
@@ -60,16 +60,19 @@ describe('the files of the console', () => {
     '/console/assets/',
     '/console/assets/..%2Fsecret.txt',
     '/console/assets/.hidden',
-  ])('%s is no file, and not the page either', async (path) => {
+  ])('returns 404 for %s instead of index.html', async (path) => {
     const { body } = await request(app).get(path).expect(404);
     expect(body.code).toBe('route-not-found');
   });
 
-  it.each(['/console/session', '/console/SESSION/', '/consoles', '/v1/console'])('%s is for others', async (path) => {
-    expect((await request(app).get(path)).text).toBe('went on');
-  });
+  it.each(['/console/session', '/console/SESSION/', '/consoles', '/v1/console'])(
+    'passes %s to the next handler',
+    async (path) => {
+      expect((await request(app).get(path)).text).toBe('went on');
+    },
+  );
 
-  it('says how to build what is not there', async () => {
+  it('explains how to build the console if it is missing', async () => {
     const { body } = await request(express().use(pageFiles(join(folder, 'nowhere'))))
       .get('/console')
       .expect(404);
@@ -77,7 +80,7 @@ describe('the files of the console', () => {
   });
 });
 
-describe('the login of a browser', () => {
+describe('the console session cookie', () => {
   const cookieOf = (cookie = '', protocol = 'https:', clusterId = 'c1') =>
     new SessionCookie(clusterId, { headers: { cookie, 'x-page-protocol': protocol } });
   const writtenBy = (cookie: SessionCookie): readonly string[] => {
@@ -88,7 +91,7 @@ describe('the login of a browser', () => {
     return written;
   };
 
-  it('is kept under a name for each cluster, where no script and no other site reaches it', () => {
+  it('is named per cluster and hidden from scripts and other sites', () => {
     expect(writtenBy(cookieOf())).toEqual([
       '__Host-config-guardian-c1=family.secret; Path=/; Max-Age=90; Secure; HttpOnly; SameSite=Strict',
       '__Host-config-guardian-c1=; Path=/; Max-Age=0; Secure; HttpOnly; SameSite=Strict',
@@ -98,7 +101,7 @@ describe('the login of a browser', () => {
     expect(cookieOf(sent, 'https:', 'c3').read()).toBeUndefined();
   });
 
-  it('is kept over plain HTTP too, where Safari drops what is Secure, and such a cookie counts only there', () => {
+  it('omits Secure over plain HTTP for Safari, and is then ignored over HTTPS', () => {
     expect(writtenBy(cookieOf('', 'http:'))).toEqual([
       'config-guardian-c1=family.secret; Path=/; Max-Age=90; HttpOnly; SameSite=Strict',
       'config-guardian-c1=; Path=/; Max-Age=0; HttpOnly; SameSite=Strict',
@@ -114,7 +117,7 @@ describe('the login of a browser', () => {
     ['cross-site', 'forbidden'],
     ['none', 'forbidden'],
     [undefined, 'https-required'],
-  ])('answers a request from %s with %s', (site, code) => {
+  ])('handles Sec-Fetch-Site %s with the error %s', (site, code) => {
     const ask = () => requireOwnPage({ headers: { 'sec-fetch-site': site } });
     if (code === undefined) expect(ask).not.toThrow();
     else expect(ask).toThrow(expect.objectContaining({ code }));

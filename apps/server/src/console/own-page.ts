@@ -2,8 +2,9 @@ import type { Request } from 'express';
 import { reject } from '../common/problems/rejected';
 
 /**
- * Only a page of this node may use the login that its browser keeps. The header is set by the browser, never by a page, and
- * survives a proxy that rewrites Host. It comes only with what the browser calls trustworthy: HTTPS, and this machine.
+ * Allows only pages served by this node to use the session cookie. Sec-Fetch-Site is set by the browser, cannot be
+ * forged by a page, and survives a proxy that rewrites Host. Browsers send it only in secure contexts: HTTPS and
+ * localhost.
  */
 export function requireOwnPage({ headers }: Pick<Request, 'headers'>): void {
   const site = headers['sec-fetch-site'];
@@ -11,7 +12,8 @@ export function requireOwnPage({ headers }: Pick<Request, 'headers'>): void {
   if (site === undefined)
     reject(
       'https-required',
-      'Signing in to the console needs HTTPS, or a browser on the machine of the node (http://127.0.0.1). Programs use /v1/auth/login.',
+      'Signing in to the console requires HTTPS, or a browser on the same machine as the node ' +
+        '(http://127.0.0.1). API clients should use /v1/auth/login.',
     );
-  reject('forbidden', 'Only the console of this node may use this route. Programs use /v1/auth/login.');
+  reject('forbidden', "Only this node's console can use this route. API clients should use /v1/auth/login.");
 }

@@ -6,7 +6,7 @@ import type { NextFunction, Request, RequestHandler, Response } from 'express';
 import { sendProblem } from '../common/http/problem-details.filter';
 import { Rejected } from '../common/problems/rejected';
 
-/** Allows only the console's own scripts, and requests only to this node. Its components need inline styles. */
+/** Allows only the console's own scripts, and requests only to this node. The UI components need inline styles. */
 const policy = [
   "default-src 'none'",
   "script-src 'self'",
@@ -26,8 +26,8 @@ const types: Readonly<Record<string, string>> = {
 };
 
 /**
- * The page names its files relative to itself, because a proxy may serve the node below a path that the node does not
- * know. At `/console/projects/shop` they are two folders up.
+ * Makes asset URLs relative to the requested path, because a proxy may serve the node under a prefix that the node does
+ * not know. For example, `/console/projects/shop` needs `../assets/`.
  */
 function withPaths(page: string, path: string): string {
   const depth = path.split('/').length - 1;
@@ -35,7 +35,7 @@ function withPaths(page: string, path: string): string {
   return page.replaceAll('"./assets/', `"${way}assets/`);
 }
 
-/** Where `npm run build` puts it, beside the compiled server. Tests run the server from its sources. */
+/** `npm run build` puts the console next to the compiled server in `dist`. Tests run the server from source. */
 const aboveApps = join(__dirname, '..', '..', '..', '..');
 export const builtConsole = join(aboveApps, ...(basename(aboveApps) === 'dist' ? [] : ['dist']), 'console');
 
@@ -46,18 +46,18 @@ const compressed: Readonly<Record<Coding, (text: Buffer) => Promise<Buffer>>> = 
 };
 
 /**
- * Serves the pages of the console. They need no state, no login and no client certificate; the requests that they send
- * do. All other requests, also those about sessions, go to the next handler.
+ * Serves the console's static files. They require no state, session or client certificate; only the API requests that
+ * the console makes do. All other requests, including session routes, go to the next handler.
  */
 export function pageFiles(folder = builtConsole): RequestHandler {
-  // Compressed once: a file of this name never changes.
+  // Each asset is compressed once, because the content of a given file name never changes.
   const assets = new Map<string, Promise<Buffer>>();
   const assetIn = (name: string, coding: Coding | undefined): Promise<Buffer> => {
     const kept = assets.get(`${coding} ${name}`);
     if (kept) return kept;
     const read = readFile(join(folder, 'assets', name)).then((text) => (coding ? compressed[coding](text) : text));
     assets.set(`${coding} ${name}`, read);
-    // A missing file may exist later, because the console can be built while the node runs.
+    // Do not cache a failure: the console may be built while the node is running.
     read.catch(() => assets.delete(`${coding} ${name}`));
     return read;
   };
@@ -75,8 +75,7 @@ export function pageFiles(folder = builtConsole): RequestHandler {
       response.type(type ?? extname(name)).send(body);
       return;
     }
-    // All other paths are routes within the page. A missing asset is an error, so that a page of an older build
-    // notices.
+    // All other paths are client-side routes. A missing asset must fail, so that a page from an older build notices.
     if (path.startsWith('/assets')) throw new Error('no such file');
     const page = withPaths(await readFile(join(folder, 'index.html'), 'utf8'), path);
     response.setHeader('Cache-Control', 'no-cache');
@@ -89,8 +88,8 @@ export function pageFiles(folder = builtConsole): RequestHandler {
     if (!isHere || (request.method !== 'GET' && request.method !== 'HEAD')) return next();
     send(path ?? '', request, response).catch(() => {
       const detail = path?.startsWith('/assets/')
-        ? 'The console has no such file any more: load the page again.'
-        : 'The console is not built here. `npm run build` makes it.';
+        ? 'This console file no longer exists. Reload the page.'
+        : 'The console has not been built. Run `npm run build`.';
       sendProblem(request, response, new Rejected('route-not-found', { detail }));
     });
   };

@@ -8,8 +8,8 @@ import { Public } from '../consensus/access.decorators';
 import { PageSessions } from './page-sessions';
 
 /**
- * How the console logs in: the refresh token stays in a cookie, the page gets access tokens. No part of the public API, which
- * reads no cookie.
+ * Session routes for the console. The refresh token stays in a cookie, and the page gets only access tokens. These
+ * routes are not part of the public API, which never reads cookies.
  */
 @ApiExcludeController()
 @Public()
@@ -17,7 +17,7 @@ import { PageSessions } from './page-sessions';
 export class PageSessionController {
   constructor(private readonly sessions: PageSessions) {}
 
-  /** Who is logged in, without renewing the login. */
+  /** Returns the current session without renewing it. */
   @Get()
   @NoStore()
   show(@Req() request: ContextRequest) {

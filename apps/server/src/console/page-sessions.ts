@@ -18,19 +18,19 @@ import { requireActor } from '../users/users.permissions';
 import { requireOwnPage } from './own-page';
 import { SessionCookie } from './session-cookie';
 
-/** What the page is told of its login; never the refresh token. */
+/** The session details sent to the console. They never include the refresh token. */
 export interface PageSession extends ShortSessions {
   readonly user: UserDto | null;
-  /** What the button for the company account says, and who may use a password. Without a provider there is neither. */
+  /** The label of the SSO button, and who may sign in with a password. Absent if SSO is not configured. */
   readonly provider?: { readonly name: string; readonly passwords: PasswordLogin };
-  /** Whether the user signs in with the company account, and so may know no password. */
+  /** Whether the user signs in with SSO and so may not have a password. */
   readonly hasAccount?: boolean;
   readonly accessToken?: string;
-  /** Seconds. */
+  /** Lifetime of the access token in seconds. */
   readonly expiresIn?: number;
 }
 
-/** Logins of browsers. */
+/** Manages cookie-based browser sessions. */
 @Injectable()
 export class PageSessions {
   constructor(
@@ -58,14 +58,14 @@ export class PageSessions {
     return this.#present(tokens, request);
   }
 
-  /** Keeps the new login where only this browser sends it, and ends the one before. */
+  /** Stores the new session in the cookie and ends the browser's previous session. */
   async replace(
     former: string | null,
     tokens: TokenPairDto,
     request: ContextRequest,
     response: Response,
   ): Promise<void> {
-    // Other tabs must not go on with a login that this browser no longer has, perhaps of somebody else.
+    // Other tabs must not keep using the previous session, which may belong to a different user.
     if (former !== null) await this.auth.logout(former, { ...request.context, commandId: randomUUID() });
     this.#keep(tokens, request, response);
   }
@@ -74,7 +74,7 @@ export class PageSessions {
     return this.#cookie(request).read();
   }
 
-  /** Extends the login. An expired login is no error: the page asks for the password again. */
+  /** Extends the session. An expired session is not an error: the console shows the sign-in form again. */
   async renew(request: ContextRequest, response: Response): Promise<PageSession> {
     requireOwnPage(request);
     const refreshToken = this.#cookie(request).read();
@@ -117,7 +117,7 @@ export class PageSessions {
     return { user, accessToken, expiresIn, hasAccount: hasAccount(state, user.id), ...this.#provider, ...sso };
   }
 
-  /** A restore may give the node another cluster. */
+  /** Created per request, because restoring a backup can change the cluster ID. */
   #cookie(request: ContextRequest): SessionCookie {
     return new SessionCookie(this.consensus.status().clusterId, request);
   }

@@ -13,7 +13,7 @@ class LinkDto {
   readonly password: string;
 }
 
-/** How a browser signs in with the company's account: two pages that only send it on. No part of the public API. */
+/** The browser flow for SSO: two redirect routes, and one for linking an account. Not part of the public API. */
 @ApiExcludeController()
 @Public()
 @Controller('console/session')
@@ -26,14 +26,14 @@ export class ProviderSessionController {
     return this.sessions.leave(to, request, response);
   }
 
-  /** The query has members of the provider's own. */
+  /** Takes no query DTO, because providers add their own parameters. */
   @Get('callback')
   @NoStore()
   comeBack(@Req() request: ContextRequest, @Res() response: Response) {
     return this.sessions.comeBack(request, response);
   }
 
-  /** The user whom the account's address belongs to has typed the password. */
+  /** Links the SSO account to the existing user with the same email address, who must enter their password. */
   @Post('link')
   @HttpCode(200)
   @NoStore()

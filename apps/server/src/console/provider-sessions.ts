@@ -14,7 +14,7 @@ import { requireOwnPage } from './own-page';
 import { PageSessions } from './page-sessions';
 
 const consolePath = '/console/';
-/** Longer than anybody takes to sign in at the provider, a second factor included. */
+/** Long enough to sign in at the provider, including a second factor. */
 const attemptSeconds = 15 * 60;
 const attemptPurpose = 'attempt to sign in';
 const linkPurpose = 'account to link';
@@ -23,12 +23,15 @@ const linkCookie = 'config-guardian-link';
 const consentCookie = 'config-guardian-consent';
 const consentSeconds = 24 * 60 * 60;
 const consentPurpose = 'consent without a refresh token';
-/** Two tabs that sign in at the same time do not meet. */
+/** Each attempt gets its own cookie, so that two tabs can sign in at the same time. */
 const attemptCookie = (state: string): string =>
   `config-guardian-attempt-${state.slice(-8).replace(/[^A-Za-z0-9]/g, '_')}`;
 
 interface KeptAttempt extends Attempt {
-  /** The refresh token of the login that this browser had before. It does not send it when it comes back from elsewhere. */
+  /**
+   * The refresh token of the browser's previous session. Stored here because the SameSite=Strict session cookie is not
+   * sent on the redirect back from the provider.
+   */
   readonly former: string | null;
   /** Set for the second attempt, which prompts for consent to get a refresh token. */
   readonly asksConsent?: boolean;
@@ -40,8 +43,8 @@ interface Kept<Value> {
 }
 
 /**
- * Signing in with the company's account. What belongs to an attempt lies in a cookie that all nodes can decrypt, so any of them
- * finishes it. It is `Lax`, because the way back begins at the provider.
+ * Implements the SSO sign-in flow. An attempt's state is stored in a cookie that every node can decrypt, so any node
+ * can complete it. The cookie is `SameSite=Lax`, because the callback is a cross-site redirect from the provider.
  */
 @Injectable()
 export class ProviderSessions {
@@ -55,11 +58,11 @@ export class ProviderSessions {
   async leave(to: unknown, request: ContextRequest, response: Response): Promise<void> {
     const base = this.#requireProvider();
     const path = this.#placeIn(to);
-    // The provider comes back to PUBLIC_URL, where the cookie of another host name would not be. Only once, because a proxy may
-    // tell another name than the browser knows.
+    // The provider redirects back to PUBLIC_URL, so the cookie must be set on that host. Redirect only once, because a
+    // proxy may report a different host than the browser uses.
     if (request.query['moved'] === undefined && request.host !== base.host)
       return response.redirect(303, this.#at(`/console/session/provider?moved=1&to=${encodeURIComponent(path)}`));
-    // Another site must not make anybody sign in: people press the button.
+    // Another site must not be able to start a sign-in. Show the sign-in page instead, so that the user has to click.
     if (request.headers['sec-fetch-site'] === 'cross-site')
       return response.redirect(303, this.#at(`${consolePath}?to=${encodeURIComponent(path)}`));
     const former = this.pages.refreshTokenOf(this.#ownPage(request)) ?? null;
@@ -85,7 +88,10 @@ export class ProviderSessions {
     const attempt = this.#read<KeptAttempt>(request, attemptCookie(state), attemptPurpose);
     await this.#orTell(request, attempt?.to ?? consolePath, async () => {
       if (attempt?.state !== state)
-        return reject('sign-in-refused', 'This browser has not begun this attempt, or it is too old.');
+        return reject(
+          'sign-in-refused',
+          'This sign-in attempt has expired or was started in another browser. Try again.',
+        );
       this.#clear(response, attemptCookie(state));
       const person = await this.provider.finish(query, attempt);
       if (person.refreshToken === null) {
@@ -111,20 +117,23 @@ export class ProviderSessions {
     requireOwnPage(request);
     const account =
       this.#read<UnlinkedAccount>(request, linkCookie, linkPurpose) ??
-      reject('sign-in-refused', 'Begin anew: sign in with the company account first.');
+      reject('sign-in-refused', 'There is no account to link. Sign in with SSO first.');
     await this.accounts.link(account, password, request.context);
     this.#clear(response, linkCookie);
     return { next: `${consolePath}session/provider` };
   }
 
-  /** Sends the browser on. People read of a refusal in the console, programs get it as always. */
+  /**
+   * Redirects to the URL that `act` returns. On a rejection, browsers are redirected to the console to show it, and
+   * other clients get the usual error response.
+   */
   async #orTell(request: ContextRequest, to: string, act: () => Promise<string>): Promise<void> {
     const response = request.res as Response;
     try {
       response.redirect(303, await act());
     } catch (error) {
       if (!(error instanceof Rejected) || request.accepts(['json', 'html']) !== 'html') throw error;
-      // Logged and counted like one that is answered, or administrators would look for it in vain.
+      // Log and count the rejection like an error response, so that administrators can find it.
       const { path, context } = request;
       rememberProblem(response, problemDocument(error, { path, requestId: context.requestId }));
       const about = new URLSearchParams({ refused: error.code, why: error.detail.detail ?? '', to });
@@ -135,11 +144,11 @@ export class ProviderSessions {
   #requireProvider(): URL {
     const { publicUrl } = this.environment;
     if (!this.provider.isOn || publicUrl === null)
-      reject('sign-in-refused', 'This cluster has no provider: OIDC_ISSUER.');
+      reject('sign-in-refused', 'SSO is not configured on this cluster. Set OIDC_ISSUER to enable it.');
     return new URL(publicUrl);
   }
 
-  /** Only places in the console are gone to, or the link would lead anywhere. */
+  /** Accepts only paths within the console, to prevent open redirects. */
   #placeIn(to: unknown): string {
     const { origin } = new URL(this.environment.publicUrl ?? '');
     if (typeof to !== 'string' || !URL.canParse(to, origin)) return consolePath;
@@ -157,7 +166,10 @@ export class ProviderSessions {
     return this.environment.publicUrl?.startsWith('https:') ?? false;
   }
 
-  /** A browser that is sent here tells no protocol, but it came to PUBLIC_URL. */
+  /**
+   * Adds the protocol header that the console normally sends. A redirected browser omits it, but is known to be at
+   * PUBLIC_URL.
+   */
   #ownPage(request: ContextRequest): ContextRequest {
     const headers = { ...request.headers, 'x-page-protocol': this.#isSecure ? 'https:' : 'http:' };
     return Object.create(request, { headers: { value: headers } }) as ContextRequest;
@@ -178,7 +190,7 @@ export class ProviderSessions {
     response.append('Set-Cookie', `${this.#prefix}${name}=${value}; ${where}${security} HttpOnly; SameSite=Lax`);
   }
 
-  /** Browsers take a cookie with this prefix over HTTPS only. */
+  /** Browsers accept a cookie with this prefix only over HTTPS. */
   get #prefix(): string {
     return this.#isSecure ? '__Secure-' : '';
   }

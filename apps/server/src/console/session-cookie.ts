@@ -1,14 +1,13 @@
 import type { Request, Response } from 'express';
 
-/** Sent by the console's own page: `http:` or `https:`, as the browser sees it. */
+/** Sent by the console: `http:` or `https:`, as seen by the browser. */
 export const pageProtocolHeader = 'x-page-protocol';
 
 /**
- * Keeps the refresh token of a browser where no script can read it. Cookies ignore ports, so each cluster has a name of
- * its own. `__Host-` holds the browser to Secure, Path=/ and this host alone.
- *
- * Over plain HTTP, which browsers trust only on the machine of the node, Safari keeps no such cookie. There it has
- * another name, and is not Secure.
+ * Stores a browser's refresh token in an HttpOnly cookie. Cookies ignore ports, so the name includes the cluster ID.
+ * The `__Host-` prefix makes the browser enforce Secure, Path=/ and an exact host match.
+ * Browsers trust plain HTTP only on localhost, and Safari drops Secure cookies even there. Over HTTP the cookie
+ * therefore has no prefix and is not Secure.
  */
 export class SessionCookie {
   readonly #secureName: string;
@@ -25,7 +24,7 @@ export class SessionCookie {
   }
 
   read(): string | undefined {
-    // A plain name proves nothing over HTTPS: another host of the domain may have set it.
+    // Ignore the unprefixed cookie over HTTPS, because another host in the domain may have set it.
     return (this.#isPlain ? this.#find(this.#plainName) : undefined) ?? this.#find(this.#secureName);
   }
 

@@ -7,7 +7,10 @@ import { sdkOf } from './instance';
 import type { AppliedDto } from './instances.dto';
 import { InstancesService } from './instances.service';
 
-/** Accepts reports of applied changes. They come with the API key of their project, and are admitted like reads. */
+/**
+ * Accepts instances' reports of the changes they have applied. Reports use the project's API key and pass the same
+ * admission checks as reads.
+ */
 @Injectable()
 export class AppliedReports {
   constructor(

@@ -19,8 +19,8 @@ function aStream(appliedIndex: number): InstanceStream {
   return stream;
 }
 
-describe('the instances that a node knows', () => {
-  it('are there as long as their stream, then lost for a minute, and then forgotten', () => {
+describe('InstanceRegistry', () => {
+  it('lists an instance while it streams, marks it lost for a minute, and then removes it', () => {
     const { registry, time, seen } = aRegistry();
     const over = registry.join('p', one, 'sdk', aStream(5));
     expect(registry.acknowledge('p', one, 7)).toBe(true);
@@ -34,7 +34,7 @@ describe('the instances that a node knows', () => {
     expect(seen()).toEqual([]);
   });
 
-  it('are not lost when they come back before the old stream has ended, or say goodbye', () => {
+  it('does not mark an instance lost if it reconnects before the old stream ends, or leaves cleanly', () => {
     const { registry, seen } = aRegistry();
     const over = registry.join('p', one, 'sdk', aStream(5));
     const overAgain = registry.join('p', one, 'sdk', aStream(6));
@@ -45,7 +45,7 @@ describe('the instances that a node knows', () => {
     expect(seen()).toEqual([]);
   });
 
-  it('may report without a stream, and are lost when they stop', () => {
+  it('lists an instance that polls, and marks it lost when it stops', () => {
     const { registry, time, seen } = aRegistry();
     expect(registry.acknowledge('p', one, 7)).toBe(false);
     registry.report('p', one, 'sdk', 7);
@@ -57,7 +57,7 @@ describe('the instances that a node knows', () => {
     expect(seen()).toEqual([['a', 'polling', 8]]);
   });
 
-  it('are refused from the first request with a key that is not valid, until they have a good one', () => {
+  it('marks an instance refused from its first request with an invalid key until it uses a valid one', () => {
     const { registry, time, seen } = aRegistry();
     const over = registry.join('p', one, 'sdk', aStream(5));
     expect(registry.refuse(one)).toBe(false);
@@ -70,7 +70,7 @@ describe('the instances that a node knows', () => {
     expect(seen()).toEqual([['a', 'streaming', 6]]);
   });
 
-  it('may still be coming back until the node has served for 15 seconds', () => {
+  it('is warming up until the node has served for 15 seconds', () => {
     const { registry, time } = aRegistry();
     time.now += 60 * second;
     expect(registry.isFilling).toBe(true);
@@ -82,7 +82,7 @@ describe('the instances that a node knows', () => {
     expect(registry.isFilling).toBe(false);
   });
 
-  it('are at most ten thousand in a project, and make room when they are forgotten', () => {
+  it('holds at most 10,000 instances per project, and frees room as they expire', () => {
     const { registry, time } = aRegistry();
     for (let n = 0; n < 10_000; n += 1) expect(registry.report('p', { ...one, client: `${n}` }, '', 1)).toBe(true);
     expect(registry.report('p', { ...one, client: 'more' }, '', 1)).toBe(false);
@@ -92,19 +92,19 @@ describe('the instances that a node knows', () => {
   });
 });
 
-describe('an instance that several nodes know', () => {
+describe('mergeInstances', () => {
   const common = { ...one, sdk: '', connectedSince: '2026-01-01T00:00:00.000Z' };
   const lost = { ...common, node: 'n1', appliedIndex: 9, presence: 'lost', silentMs: 100 } as const;
   const polling = { ...common, node: 'n2', appliedIndex: 5, presence: 'polling', silentMs: 9_000 } as const;
   const streaming = { ...common, node: 'n3', appliedIndex: 6, presence: 'streaming', silentMs: 0 } as const;
 
-  it('is where it streams, or else where it was last heard of', () => {
+  it('prefers the node with the stream, and otherwise the node with the latest contact', () => {
     const newer = { ...polling, node: 'n4', silentMs: 10 };
     expect(mergeInstances([lost, polling, streaming])).toEqual([streaming]);
     expect(mergeInstances([polling, newer, lost])).toEqual([newer]);
   });
 
-  it('is two when two processes call themselves the same', () => {
+  it('keeps two processes with the same names separate', () => {
     expect(mergeInstances([lost, { ...streaming, client: '2' }])).toHaveLength(2);
   });
 });
@@ -117,4 +117,6 @@ it.each([
   [{ 'x-config-app': 'shop' }, undefined],
   [{ 'x-config-app': '%', 'x-config-instance': 'a' }, undefined],
   [{ 'x-config-app': 'x'.repeat(65), 'x-config-instance': 'a' }, undefined],
-])('reads from the headers %j who a client is', (headers, identity) => expect(identityOf(headers)).toEqual(identity));
+])('parses the instance identity from the headers %j', (headers, identity) =>
+  expect(identityOf(headers)).toEqual(identity),
+);

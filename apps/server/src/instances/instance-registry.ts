@@ -1,6 +1,6 @@
 import type { InstanceIdentity, SeenInstance } from './instance';
 
-/** The stream of an instance. */
+/** An instance's watch stream. */
 export interface InstanceStream {
   readonly appliedIndex: number;
   acknowledge(index: number): void;
@@ -10,15 +10,15 @@ interface Entry extends InstanceIdentity {
   readonly sdk: string;
   connectedSince: string;
   stream: InstanceStream | undefined;
-  /** The index in the last report without a stream. */
+  /** The index from the latest report made without a stream. */
   reportedIndex: number;
   heardAt: number;
-  /** Its API key was refused when it was heard of last. */
+  /** Whether the instance's latest request had an invalid API key. */
   isRefused: boolean;
 }
 
 const mostOfProject = 10_000;
-/** A polling client asks every ten seconds, and in between tries a stream for fifteen. */
+/** A polling client polls every 10 seconds, and in between may spend 15 seconds trying to open a stream. */
 const silentAfterMs = 30_000;
 const forgottenAfterMs = 60_000;
 /** Clients reconnect within ten seconds. */
@@ -26,7 +26,9 @@ const returnMs = 15_000;
 
 const nameOf = ({ app, instance, client }: InstanceIdentity): string => JSON.stringify([app, instance, client]);
 
-/** The instances that are connected to this node or have reported to it. Kept only in memory, with a limit per project. */
+/**
+ * The instances that are connected to this node or have reported to it. Kept only in memory, with a limit per project.
+ */
 export class InstanceRegistry {
   readonly #ofProject = new Map<string, Map<string, Entry>>();
 
@@ -34,20 +36,20 @@ export class InstanceRegistry {
 
   constructor(private readonly now: () => number = () => performance.now()) {}
 
-  /** Called when the node begins to serve. */
+  /** Called when the node starts serving. */
   open(): void {
     this.#openedAt ??= this.now();
   }
 
-  /** True shortly after a start, while instances may still reconnect. */
+  /** True shortly after startup, while instances may still be reconnecting. */
   get isFilling(): boolean {
     return this.#openedAt === undefined || this.now() - this.#openedAt < returnMs;
   }
 
-  /** Returns a function to call when the stream ends. */
+  /** Registers a stream. Returns a function to call when it ends. */
   join(projectId: string, identity: InstanceIdentity, sdk: string, stream: InstanceStream): () => void {
     const entry = this.#entry(projectId, identity, sdk);
-    // The number of streams has its own limit.
+    // The project is full, so the instance is not listed. Streams have their own limit.
     if (!entry) return () => undefined;
     entry.stream = stream;
     entry.isRefused = false;
@@ -56,19 +58,23 @@ export class InstanceRegistry {
       if (entry.stream !== stream) return;
       entry.reportedIndex = stream.appliedIndex;
       entry.stream = undefined;
-      // An instance that ends normally says so before. This one counts as lost unless it is heard of again.
+      // An instance that shuts down cleanly reports that first. This one did not, so it counts as lost until its next
+      // contact.
       entry.heardAt = this.now() - silentAfterMs;
     };
   }
 
-  /** Records what the instance has applied. False if its stream is not on this node. */
+  /** Records the index that the instance has applied. Returns false if its stream is not on this node. */
   acknowledge(projectId: string, identity: InstanceIdentity, index: number): boolean {
     const stream = this.#ofProject.get(projectId)?.get(nameOf(identity))?.stream;
     stream?.acknowledge(index);
     return stream !== undefined;
   }
 
-  /** Records a report of an instance without a stream on any node. False if the project has too many instances. */
+  /**
+   * Records a report from an instance that has no stream on any node. Returns false if the project has too many
+   * instances.
+   */
   report(projectId: string, identity: InstanceIdentity, sdk: string, index: number): boolean {
     const entry = this.#entry(projectId, identity, sdk);
     if (!entry) return false;
@@ -79,8 +85,8 @@ export class InstanceRegistry {
   }
 
   /**
-   * Records that an instance came with an API key that is not valid. The key no longer says which project it is of, but the
-   * instance was known before. False if it was not, or has a stream.
+   * Records that an instance sent an invalid API key. The key no longer identifies a project, so all projects are
+   * searched. Returns false if the instance is unknown or has a stream.
    */
   refuse(identity: InstanceIdentity): boolean {
     const name = nameOf(identity);
@@ -105,7 +111,7 @@ export class InstanceRegistry {
     return [...(this.#ofProject.get(projectId)?.values() ?? [])].map((entry) => {
       const { app, instance, client, sdk, connectedSince, stream, reportedIndex } = entry;
       const silentMs = stream ? 0 : this.now() - entry.heardAt;
-      // A refused client waits up to a minute before it tries again.
+      // A rejected client waits up to a minute before it retries.
       const away = entry.isRefused ? 'refused' : silentMs < silentAfterMs ? 'polling' : 'lost';
       const presence = stream ? 'streaming' : away;
       const appliedIndex = stream?.appliedIndex ?? reportedIndex;

@@ -4,23 +4,25 @@ import type { IncomingHttpHeaders } from 'node:http';
 export interface InstanceIdentity {
   readonly app: string;
   readonly instance: string;
-  /** A random text from the start of the client, to distinguish clients with the same names. */
+  /** A random string generated when the client starts, to distinguish clients with the same names. */
   readonly client: string;
 }
 
-/** What one node knows of an instance. */
+/** An instance as seen by one node. */
 export interface SeenInstance extends InstanceIdentity {
-  /** The User-Agent of the library. */
+  /** The SDK's User-Agent. */
   readonly sdk: string;
   readonly connectedSince: string;
-  /** The log index up to which the instance has reported everything as applied; 0 before its first report. */
+  /** The log index up to which the instance has applied all changes. 0 before its first report. */
   readonly appliedIndex: number;
   /**
-   * streaming: connected to this node. polling: it has reported recently. refused: it comes with an API key that is not valid
-   * any more. lost: its connection ended without a goodbye.
+   * - streaming: connected to this node.
+   * - polling: has reported recently.
+   * - refused: uses an API key that is no longer valid.
+   * - lost: disconnected without shutting down cleanly.
    */
   readonly presence: 'streaming' | 'polling' | 'refused' | 'lost';
-  /** Milliseconds since its last sign of life; 0 while it is streaming. */
+  /** Milliseconds since the last contact. 0 while streaming. */
   readonly silentMs: number;
 }
 
@@ -29,7 +31,7 @@ const mostSdkLength = 100;
 
 export const sdkOf = ({ 'user-agent': sdk = '' }: IncomingHttpHeaders): string => sdk.slice(0, mostSdkLength);
 
-/** Reads the identity from the headers of a stream; undefined if it is missing or malformed. */
+/** Parses the identity from a stream's request headers. Returns undefined if it is missing or malformed. */
 export function identityOf(headers: IncomingHttpHeaders): InstanceIdentity | undefined {
   const [app, instance, client = ''] = ['app', 'instance', 'client'].map((name) => nameIn(headers[`x-config-${name}`]));
   return app && instance ? { app, instance, client } : undefined;

@@ -22,12 +22,13 @@ export class InstancesController {
   @HttpCode(204)
   @ApiOperation({
     operationId: 'reportApplied',
-    summary: 'Say what an instance has applied',
+    summary: 'Report applied changes',
     description:
-      'For the list of instances. Client libraries send it after each change. The API key is in the header X-API-Key.',
+      'Records the log index that an instance has applied, for the instance list. SDKs call this after each ' +
+      'change. Send the API key in the X-API-Key header.',
     security: [{ apiKey: [] }],
   })
-  @ApiResponse({ status: 204, description: 'Noted' })
+  @ApiResponse({ status: 204, description: 'Recorded' })
   @Problems(
     ...([
       'validation-failed',
@@ -50,9 +51,10 @@ export class InstancesController {
   @ForPrograms()
   @ApiOperation({
     operationId: 'listInstances',
-    summary: 'List who runs the configs of a project',
+    summary: 'List instances',
     description:
-      'The instances that are connected to any node, and what each says that it has applied. Only what was reported is claimed: a client that does not say who it is, is not listed. Any member.',
+      'Returns the instances that are connected to any node, with the log index that each has reported as ' +
+      'applied. Clients that do not identify themselves are not listed. Available to all project members.',
   })
   @Reads(InstancesDto, { problems: ['project-not-found'] })
   list(@Param('projectId') projectId: string) {

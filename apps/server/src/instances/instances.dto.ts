@@ -10,7 +10,11 @@ export class AppliedDto {
   @Length(1, mostNameBytes)
   readonly app: string;
 
-  @ApiProperty({ ...nameLength, example: 'checkout-7d9f', description: 'Tells the instances of the service apart.' })
+  @ApiProperty({
+    ...nameLength,
+    example: 'checkout-7d9f',
+    description: 'Identifies this instance among the instances of the service.',
+  })
   @IsString()
   @Length(1, mostNameBytes)
   readonly instance: string;
@@ -18,20 +22,24 @@ export class AppliedDto {
   @ApiPropertyOptional({
     maxLength: mostNameBytes,
     description:
-      'Something random, for instances that may have the same name. The same as in X-Config-Client of the stream.',
+      "A random value that distinguishes instances with the same name. Must match the stream's X-Config-Client header.",
   })
   @IsOptional()
   @IsString()
   @Length(0, mostNameBytes)
   readonly client?: string;
 
-  @ApiProperty({ type: 'integer', minimum: 0, description: 'The log index up to which it has applied everything.' })
-  @IsInt({ message: 'index must be a whole number' })
+  @ApiProperty({
+    type: 'integer',
+    minimum: 0,
+    description: 'The log index up to which the instance has applied all changes.',
+  })
+  @IsInt({ message: 'index must be an integer' })
   @Min(0)
   @Max(Number.MAX_SAFE_INTEGER)
   readonly index: number;
 
-  @ApiPropertyOptional({ description: 'true: it ends, and is not to be missed.' })
+  @ApiPropertyOptional({ description: 'Set to true when the instance shuts down, so that it is not reported as lost.' })
   @IsOptional()
   @IsBoolean()
   readonly leaving?: boolean;
@@ -44,10 +52,10 @@ export class InstanceDto {
   @ApiProperty({ example: 'checkout-7d9f' })
   readonly instance: string;
 
-  @ApiProperty({ example: 'config-guardian-client/0.1.0 node/24.1.0', description: 'Its User-Agent.' })
+  @ApiProperty({ example: 'config-guardian-client/0.1.0 node/24.1.0', description: "The instance's User-Agent." })
   readonly sdk: string;
 
-  @ApiProperty({ example: 'node-1', description: 'The node that it is connected to, or was last heard by.' })
+  @ApiProperty({ example: 'node-1', description: 'The node that the instance is connected to, or last contacted.' })
   readonly node: string;
 
   @ApiProperty({ format: 'date-time' })
@@ -55,16 +63,20 @@ export class InstanceDto {
 
   @ApiProperty({
     type: 'integer',
-    description: 'The log index up to which it has said that it has applied everything that it watches.',
+    description: 'The log index up to which the instance has reported applying all changes to the configs it watches.',
   })
   readonly appliedIndex: number;
 
-  @ApiProperty({ description: 'It went without goodbye. It is listed for a minute.' })
+  @ApiProperty({
+    description:
+      'Whether the instance disconnected without shutting down cleanly. Lost instances are listed for one minute.',
+  })
   readonly lost: boolean;
 
   @ApiPropertyOptional({
     description:
-      'true: its API key was replaced, so it keeps the values that it has. Known of instances that were connected before.',
+      "True if the instance's API key was rotated, so it no longer receives updates. Detected only for instances " +
+      'that were connected before.',
   })
   readonly refused?: boolean;
 }
@@ -73,19 +85,18 @@ export class InstancesDto {
   @ApiProperty({ type: [InstanceDto] })
   readonly items: InstanceDto[];
 
-  @ApiProperty({ type: 'integer', description: 'The log index that the answer reflects.' })
+  @ApiProperty({ type: 'integer', description: 'The log index that this response reflects.' })
   readonly index: number;
 
   @ApiProperty({
     type: [String],
-    description: 'Members that did not answer. Instances that only they know of are missing.',
+    description: 'Nodes that did not respond. Instances known only to these nodes are missing from the list.',
   })
   readonly unreachableNodes: string[];
 
   @ApiProperty({
     type: [String],
-    description:
-      'Members that have served for less than 15 seconds. Instances that were connected to them before may still come back.',
+    description: 'Nodes that have been serving for less than 15 seconds. Their instances may not have reconnected yet.',
   })
   readonly startingNodes: string[];
 }

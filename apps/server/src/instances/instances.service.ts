@@ -14,14 +14,14 @@ import type { InstanceAtNode } from './merge-instances.rules';
 import { mergeInstances } from './merge-instances.rules';
 import type { InstancesDto } from './instances.dto';
 
-/** A report by an instance. */
+/** An instance's report of the index that it has applied. */
 export interface Report extends InstanceIdentity {
   readonly projectId: string;
   readonly index: number;
   readonly isLeaving: boolean;
 }
 
-/** What one node knows of the instances of a project. */
+/** One node's view of a project's instances. Sent between nodes. */
 interface Known {
   readonly seen: readonly SeenInstance[];
   readonly isFilling: boolean;
@@ -30,7 +30,7 @@ interface Known {
 const [listMethod, reportMethod, refusalMethod] = ['instances/list', 'instances/report', 'instances/refusal'];
 const askMs = 2_000;
 
-/** Lists the instances of a project, as known by all nodes together. */
+/** Tracks a project's instances across all nodes. */
 @Injectable()
 export class InstancesService implements OnModuleInit {
   readonly #here = new InstanceRegistry();
@@ -61,8 +61,8 @@ export class InstancesService implements OnModuleInit {
   }
 
   /**
-   * Takes a report. The stream of the instance may be on another node, because of a load balancer, so the others are asked
-   * too.
+   * Records a report. Behind a load balancer the instance's stream may be on another node, so the report is forwarded
+   * if necessary.
    */
   async report(report: Report, sdk: string): Promise<void> {
     const isKnown = this.#record(report);
@@ -92,7 +92,7 @@ export class InstancesService implements OnModuleInit {
     return { seen: this.#here.list(projectId), isFilling: this.#here.isFilling };
   }
 
-  /** Returns whether the instance has its stream on this node. */
+  /** Returns true if the instance's stream is on this node. */
   #record({ projectId, index, isLeaving, ...identity }: Report): boolean {
     const isKnown = this.#here.acknowledge(projectId, identity, index);
     if (isLeaving) this.#here.leave(projectId, identity);

@@ -7,8 +7,8 @@ export interface InstanceAtNode extends SeenInstance {
 const ranks: Readonly<Record<SeenInstance['presence'], number>> = { streaming: 0, polling: 1, refused: 2, lost: 3 };
 
 /**
- * Lists each instance once, as the node sees it that heard of it last. An instance that has moved to another node is not
- * lost.
+ * Deduplicates instances, keeping the view of the node with the most recent contact. An instance that moved to another
+ * node is therefore not reported as lost.
  */
 export function mergeInstances(seen: readonly InstanceAtNode[]): readonly InstanceAtNode[] {
   const newest = new Map<string, InstanceAtNode>();
@@ -20,7 +20,7 @@ export function mergeInstances(seen: readonly InstanceAtNode[]): readonly Instan
   return [...newest.values()].sort((one, other) => compare(sortKey(one), sortKey(other)));
 }
 
-/** With two streams, one is an old connection that its node has not given up yet. */
+/** If both have a stream, one of them is a stale connection that its node has not closed yet. */
 function isNewer(one: SeenInstance, other: SeenInstance): boolean {
   if (one.presence !== other.presence) return ranks[one.presence] < ranks[other.presence];
   return one.silentMs === other.silentMs ? one.appliedIndex > other.appliedIndex : one.silentMs < other.silentMs;

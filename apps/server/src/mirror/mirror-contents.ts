@@ -10,7 +10,7 @@ import type { MirrorChange } from './mirror-store';
 
 const pieceRows = 100;
 const pieceCharacters = 256 * 1024;
-/** How many rows are checked in one turn of the event loop. */
+/** Rows scanned per turn of the event loop. */
 const lookedAt = 1_000;
 
 export const toMirrorChange = ({ projectId, key, version, content, modIndex }: ConfigEntity): MirrorChange => ({
@@ -18,7 +18,7 @@ export const toMirrorChange = ({ projectId, key, version, content, modIndex }: C
   value: { version, content },
 });
 
-/** The changes of configs by a log entry. */
+/** Returns the config changes made by a log entry. */
 export function mirrorChanges({ index, changes }: Pick<Applied, 'index' | 'changes'>): readonly MirrorChange[] {
   return changes
     .filter(({ table }) => table.name === configs.name)
@@ -30,8 +30,9 @@ export function mirrorChanges({ index, changes }: Pick<Applied, 'index' | 'chang
 }
 
 /**
- * Yields all configs that were changed or deleted after the index, in pieces. The state may change in between. Projects that
- * changed after the index are among them as a whole: they may have been deleted, and are back.
+ * Yields batches of all configs that were changed or deleted after the index. The state may change between batches. If
+ * a project itself changed after the index, all its configs are included, because it may have been deleted and
+ * restored.
  */
 export function* changesSince(state: () => StateView, since: number): Generator<readonly MirrorChange[]> {
   const keyOf = ({ projectId, key }: { readonly projectId: string; readonly key: string }) =>
@@ -60,7 +61,7 @@ export function* changesSince(state: () => StateView, since: number): Generator<
   } while (deleted.isUnderWay);
 }
 
-/** Divides the changes into pieces for single requests to Redis. */
+/** Splits changes into batches, one per Redis request. */
 export function* pieces(changes: readonly MirrorChange[]): Generator<readonly MirrorChange[]> {
   let [piece, characters]: [MirrorChange[], number] = [[], 0];
   for (const change of changes) {

@@ -14,7 +14,7 @@ declare module 'ioredis' {
   }
 }
 
-/** If somebody changed the type of one of our keys, every command on it would fail, so it is deleted first. */
+/** Deletes a key whose type was changed externally, because every command on it would fail. */
 const removeOther = `
 local function removeOther(key, kind)
   local found = redis.call('type', key).ok
@@ -22,8 +22,8 @@ local function removeOther(key, kind)
 end`;
 
 /**
- * The cluster of this mirror, its generation, and the index up to which it is complete. A new generation locks out all
- * earlier writers.
+ * Returns the mirror's cluster ID, its generation, and the index up to which it is complete. Starting a new generation
+ * locks out all earlier writers.
  */
 const claim = `${removeOther}
 if ARGV[2] == '1' then
@@ -41,9 +41,11 @@ end
 return redis.call('hmget', KEYS[1], 'cluster', 'generation', 'index')`;
 
 /**
- * KEYS: mirror, fences of the project, projects, the config. ARGV: generation, project, key, fence, force, notice,
- * version, content, index; a deletion ends with the notice. Answers 1 when it wrote, 0 when the mirror has this or a newer one, and
- * -1 when the generation is another. The fence of a key outlives the key, so nothing older ever comes back.
+ * Writes or deletes one config.
+ * KEYS: mirror metadata, the project's fences, the set of projects, the config.
+ * ARGV: generation, project, key, fence, force, notification, version, content, index. A deletion omits the last three.
+ * Returns 1 if it wrote, 0 if the mirror already has this or a newer change, and -1 if the generation differs. A key's
+ * fence outlives the key, so a late write cannot restore an older value.
  */
 const change = `${removeOther}
 if redis.call('hget', KEYS[1], 'generation') ~= ARGV[1] then return -1 end

@@ -5,12 +5,12 @@ const meta = 'cfg-mirror';
 const projects = 'cfg-projects';
 const fencesOf = (projectId: string): string => `cfg-fences:${projectId}`;
 
-/** The state of one config at an index: its content, or null after a deletion. */
+/** The state of one config at a log index. `value` is absent after a deletion. */
 export interface MirrorChange {
   readonly projectId: string;
   readonly key: string;
   readonly index: number;
-  /** Nothing older than this replaces it; by default its index. */
+  /** Changes with a lower fence cannot overwrite this one. Defaults to `index`. */
   readonly fence?: number;
   readonly value?: { readonly version: number; readonly content: string };
 }
@@ -22,7 +22,7 @@ export interface MirrorStanding {
   readonly index: number;
 }
 
-/** Another node has begun a new generation, or Redis has lost its data. */
+/** Another node has started a new generation, or Redis has lost its data. */
 export class MirrorReplaced extends Error {}
 
 /** The mirror in Redis: `cfg:<project>:<key>` is a hash of version, index and content. */
@@ -31,7 +31,10 @@ export class MirrorStore {
     defineMirrorScripts(redis);
   }
 
-  /** `isNew` begins a new generation, which belongs to this cluster. */
+  /**
+   * Returns the mirror's position, creating the mirror if needed. `isNew` starts a new generation owned by this
+   * cluster.
+   */
   async claim(ownClusterId: string, isNew: boolean): Promise<MirrorStanding> {
     const claimed = await this.redis.run((client) =>
       client.mirrorClaim(meta, projects, ownClusterId, isNew ? '1' : '0'),
@@ -41,8 +44,8 @@ export class MirrorStore {
   }
 
   /**
-   * Returns how many of the changes were new. `force` overwrites the mirror whatever it holds, for a generation that has
-   * just begun.
+   * Returns the number of changes that were new. `force` overwrites regardless of fences, for a generation that has
+   * just started.
    */
   async write(generation: string, changes: readonly MirrorChange[], force = false): Promise<number> {
     if (changes.length === 0) return 0;
@@ -60,8 +63,8 @@ export class MirrorStore {
   }
 
   /**
-   * `isStill`: whether this is still the Redis that accepted the changes. Checked before each attempt, because after a
-   * restart it may have lost some.
+   * Marks the mirror as complete up to the index. `isSameRedis` is checked before each attempt, because Redis may have
+   * lost accepted changes in a restart.
    */
   async advance(generation: string, index: number, isStill: () => boolean): Promise<void> {
     const answer = await this.redis.run(async (client) =>
@@ -74,7 +77,7 @@ export class MirrorStore {
     return this.redis.run((client) => client.smembers(projects));
   }
 
-  /** All keys of a project that were ever mirrored, unless somebody has overwritten their fences. */
+  /** Returns every key of the project that was ever mirrored, unless the fences were overwritten externally. */
   keysOf(projectId: string): Promise<readonly string[]> {
     return this.redis.run(async (client) => {
       const fences = fencesOf(projectId);
@@ -82,7 +85,7 @@ export class MirrorStore {
     });
   }
 
-  /** Deletes the configs. The fences stay as long as a late writer could bring back an old value. */
+  /** Removes a project from the mirror. Its fences are kept for as long as a late writer could restore an old value. */
   async forget(projectId: string): Promise<void> {
     await this.redis.runAll((pipeline) => pipeline.srem(projects, projectId).expire(fencesOf(projectId), 7 * 86_400));
   }

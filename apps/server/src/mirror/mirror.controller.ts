@@ -6,34 +6,37 @@ import { systemAdmin } from '../users/users.permissions';
 import { Mirror } from './mirror';
 
 export class MirrorDto {
-  @ApiProperty({ description: 'REDIS_MIRROR is set on the node that was asked.' })
+  @ApiProperty({ description: 'Whether REDIS_MIRROR is set on the responding node.' })
   readonly isOn: boolean;
 
   @ApiProperty({
-    description: 'The node that was asked leads, and so writes the mirror; it alone knows how far it is.',
+    description: 'Whether the responding node is the leader. Only the leader writes the mirror and knows its progress.',
   })
   readonly isWriting: boolean;
 
-  @ApiProperty({ type: 'integer', nullable: true, description: 'Every change up to this log index is in Redis.' })
+  @ApiProperty({ type: 'integer', nullable: true, description: 'The log index up to which all changes are in Redis.' })
   readonly index: number | null;
 
-  @ApiProperty({ type: 'integer', description: 'Configs whose last change is not in Redis yet.' })
+  @ApiProperty({ type: 'integer', description: 'The number of configs whose latest change is not in Redis yet.' })
   readonly pendingChanges: number;
 
-  @ApiProperty({ type: 'integer', description: 'The milliseconds since Redis last held everything.' })
+  @ApiProperty({ type: 'integer', description: 'Milliseconds since the mirror was last up to date.' })
   readonly behindMs: number;
 
-  @ApiProperty({ type: 'integer', description: 'Changes that this node has written since it started.' })
+  @ApiProperty({ type: 'integer', description: 'The number of changes that this node has written since it started.' })
   readonly writtenChanges: number;
 
-  @ApiProperty({ type: 'integer', description: 'Rebuilds by this node since it started.' })
+  @ApiProperty({
+    type: 'integer',
+    description: 'The number of rebuilds that this node has performed since it started.',
+  })
   readonly rebuilds: number;
 
   @ApiProperty({
     type: String,
     nullable: true,
     description:
-      'Another cluster whose mirror lies in this Redis, which is left alone until a rebuild takes its place.',
+      'The ID of another cluster whose mirror is in this Redis. Nothing is written until a rebuild replaces that mirror.',
   })
   readonly foreignClusterId: string | null;
 }
@@ -48,8 +51,8 @@ export class MirrorController {
   @Requires(systemAdmin)
   @ApiOperation({
     operationId: 'getMirror',
-    summary: 'The copy of the configs in Redis',
-    description: 'As the node that is asked sees it. System administrators.',
+    summary: 'Get the Redis mirror status',
+    description: 'Returns the status of the Redis mirror as seen by the responding node. System administrators only.',
   })
   @Reads(MirrorDto, { problems: ['forbidden'] })
   get(): MirrorDto {
@@ -61,8 +64,10 @@ export class MirrorController {
   @Requires(systemAdmin)
   @ApiOperation({
     operationId: 'rebuildMirror',
-    summary: 'Write the copy of the configs in Redis anew',
-    description: 'By the node that is asked, in the background. No value is missing meanwhile. System administrators.',
+    summary: 'Rebuild the Redis mirror',
+    description:
+      'Rewrites all configs to Redis in the background, on the responding node. All values stay available during ' +
+      'the rebuild. System administrators only.',
   })
   @Reads(MirrorDto, { problems: ['forbidden', 'mirror-off'] })
   rebuild(): MirrorDto {

@@ -17,22 +17,25 @@ import { MirrorStore } from './mirror-store';
 const tickMs = 500;
 /** How often an unchanged mirror is checked. */
 const checkIntervalMs = 5_000;
-/** With more pending changes than this, reading the state again is cheaper than keeping them. */
+/** Above this many pending changes, rescanning the state is cheaper than buffering them. */
 const mostPending = 10_000;
 
 /**
- * Copies the configs to Redis. Only the leader does this, and writes each change once. A new leader continues where the
- * mirror is. If two nodes believe that they lead, fences by log index in Redis prevent damage. After any failure the
- * cure is the same: ask the mirror up to which index it is complete, and write what changed since.
+ * Mirrors configs to Redis. Only the leader writes, once per change, and a new leader continues from the mirror's
+ * position. If two nodes both believe they are the leader, log index fences in Redis reject stale writes. Recovery is
+ * the same after any failure: read the index up to which the mirror is complete, and write everything that changed
+ * since.
  */
 @Injectable()
 export class Mirror implements OnApplicationBootstrap, OnModuleDestroy {
   readonly #store: MirrorStore | undefined;
-  /** The last unwritten change of each config. */
+  /** The latest unwritten change for each config. */
   #pending = new Map<string, MirrorChange>();
-  /** The number of changes that were sent but not answered yet. */
+  /** The number of changes sent to Redis but not yet acknowledged. */
   #underWay = 0;
-  /** `behind`: changes are not collected. `copying`: they are, while the rest is read from the state. */
+  /**
+   * `behind`: changes are not buffered. `copying`: new changes are buffered while older ones are read from the state.
+   */
   #stage: 'behind' | 'copying' | 'current' = 'behind';
   #isRebuildWanted = false;
   #generation = '';
@@ -60,7 +63,7 @@ export class Mirror implements OnApplicationBootstrap, OnModuleDestroy {
     const begin = (): void => this.#fallBehind();
     mirror.onReady(begin);
     events.onReplaced(begin);
-    // Whatever their size, projects are copied and removed in pieces.
+    // Projects can be of any size, so they are copied and removed in batches by a catch-up.
     events.on(projectDeleted, begin);
     events.on(projectRestored, begin);
     node.onApplied((applied) => {
@@ -71,7 +74,7 @@ export class Mirror implements OnApplicationBootstrap, OnModuleDestroy {
     });
   }
 
-  /** What this node knows of the mirror. Only the leader knows how far it is. */
+  /** This node's view of the mirror. Only the leader knows its progress. */
   get status() {
     const isWriting = this.#store !== undefined && this.#leads;
     const pendingChanges = this.#pending.size + this.#underWay;
@@ -89,8 +92,8 @@ export class Mirror implements OnApplicationBootstrap, OnModuleDestroy {
   }
 
   /**
-   * Writes everything again, whatever Redis contains, in a new generation that locks out writes still under way to the
-   * old one.
+   * Rewrites everything, regardless of what Redis contains, in a new generation that locks out writes still in flight
+   * to the old one.
    */
   rebuild(): void {
     if (!this.#store) reject('mirror-off');
@@ -116,7 +119,7 @@ export class Mirror implements OnApplicationBootstrap, OnModuleDestroy {
     this.#workSoon();
   }
 
-  /** Whether nothing has failed since this round began. */
+  /** Returns true if nothing has failed since this round started. */
   readonly #isHeard = (): boolean => this.#stage !== 'behind';
 
   #forget(): void {
@@ -149,8 +152,8 @@ export class Mirror implements OnApplicationBootstrap, OnModuleDestroy {
       while (this.#pending.size > 0 && this.#stage === 'current') await this.#flush(this.#store);
       if (this.#stage === 'current') await this.#confirmCompleteness(this.#store);
     } catch (error) {
-      // Redis is unavailable, which is logged elsewhere, or has lost data: the next round begins by asking it.
-      this.logger.debug({ err: error }, 'the mirror could not be written');
+      // Redis is unavailable (logged elsewhere) or has lost data. The next round starts by reading its position.
+      this.logger.debug({ err: error }, 'could not write the Redis mirror');
       this.#forget();
     }
   }
@@ -161,17 +164,14 @@ export class Mirror implements OnApplicationBootstrap, OnModuleDestroy {
     let stored = await store.claim(clusterId, this.#isRebuildWanted);
     const isForeign = stored.clusterId !== clusterId;
     if (isForeign && this.#foreign === null)
-      this.logger.warn(
-        { clusterId: stored.clusterId },
-        'Redis holds the mirror of another cluster: nothing is written',
-      );
+      this.logger.warn({ clusterId: stored.clusterId }, "Redis contains another cluster's mirror, not writing to it");
     this.#foreign = isForeign ? stored.clusterId : null;
     if (isForeign) return;
-    // A mirror of this cluster cannot be ahead of the committed index, so this one belongs to another.
+    // A valid mirror cannot be ahead of the committed index, so this one comes from a different history.
     const isRebuild = this.#isRebuildWanted || stored.index > this.node.applied.value;
     if (isRebuild && !this.#isRebuildWanted) stored = await store.claim(clusterId, true);
     this.#generation = stored.generation;
-    // From here on changes are collected, so that none is missed between them and what is read from the state.
+    // Buffer changes from here on, so that none is missed while the state is being scanned.
     [this.#stage, this.#pending] = ['copying', new Map()];
     const index = this.node.applied.value;
     const since = isRebuild ? -1 : stored.index;
@@ -184,12 +184,12 @@ export class Mirror implements OnApplicationBootstrap, OnModuleDestroy {
     [this.#stage, this.#index] = ['current', Math.max(index, stored.index)];
     if (!isRebuild) return;
     [this.#isRebuildWanted, this.#rebuilds] = [false, this.#rebuilds + 1];
-    this.logger.info({ index, generation: this.#generation }, 'the mirror was rebuilt');
+    this.logger.info({ index, generation: this.#generation }, 'rebuilt the Redis mirror');
   }
 
   /**
-   * Finds the keys of deleted projects, of which the state has no trace; in a rebuild also those that were never in
-   * this history.
+   * Removes the keys of deleted projects, which leave no tombstones. A rebuild also removes keys that never existed in
+   * this cluster's history.
    */
   async #dropDeleted(store: MirrorStore, index: number, isRebuild: boolean): Promise<void> {
     for (const projectId of await store.projects()) {
@@ -213,7 +213,7 @@ export class Mirror implements OnApplicationBootstrap, OnModuleDestroy {
     [this.#index, this.#underWay] = [index, 0];
   }
 
-  /** Nothing is pending, so the mirror is complete up to the applied index, if it is still there. */
+  /** Nothing is pending, so the mirror is complete up to the applied index, unless Redis has lost it. */
   async #confirmCompleteness(store: MirrorStore): Promise<void> {
     const now = performance.now();
     const index = this.node.applied.value;

@@ -19,11 +19,11 @@ async function taken(pieces: AsyncIterable<Buffer> | Iterable<Buffer>): Promise<
 const small = rowsOf(5_000, (n) => `{"text":"ü😀 ${n}"}`);
 const forms = {
   text: { unpack: (bytes: Buffer) => bytes, pieces: 5 },
-  // Its head and its end are pieces too.
+  // The gzip header and trailer are chunks too.
   gzip: { unpack: gunzipSync, pieces: 7 },
 } as const;
 
-it('makes no piece of a large answer before somebody takes it', () => {
+it('builds the chunks of a large response lazily', () => {
   let read = 0;
   const rows = small.map(({ content, ...row }) => ({
     ...row,
@@ -39,23 +39,23 @@ it('makes no piece of a large answer before somebody takes it', () => {
   expect(read).toBe(rows.length);
 });
 
-describe.each(['text', 'gzip'] as const)('an answer that is too large for one body, as %s', (form) => {
+describe.each(['text', 'gzip'] as const)('a large response as %s', (form) => {
   const { unpack, pieces } = forms[form];
 
-  it('comes in pieces of about 64 KiB, however small its configs are', async () => {
+  it('is split into chunks of about 64 KiB, however small the configs are', async () => {
     const all = await taken(anAnswer(small)[form]());
     expect(String(unpack(Buffer.concat(all)))).toBe(textOf(small));
     expect(all).toHaveLength(pieces);
   });
 
-  it('comes in a piece for each config where these are larger', async () => {
+  it('uses one chunk per config if the configs are larger than that', async () => {
     const rows = rowsOf(3, (n) => JSON.stringify(String(n).repeat(100 * kibibyte)));
     const all = await taken(anAnswer(rows)[form]());
     expect(String(unpack(Buffer.concat(all)))).toBe(textOf(rows));
     expect(all.length).toBe(form === 'text' ? 3 : 5);
   });
 
-  it('is made once for all who take it', async () => {
+  it('shares its chunks between clients', async () => {
     const answer = anAnswer(small);
     const [first, second] = await Promise.all([taken(answer[form]()), taken(answer[form]())]);
     const third = await taken(answer[form]());
@@ -65,7 +65,7 @@ describe.each(['text', 'gzip'] as const)('an answer that is too large for one bo
     }
   });
 
-  it('keeps no more than it may, and is the same to everybody', async () => {
+  it('stays within its cache limit and sends the same bytes to every client', async () => {
     const answer = anAnswer(small, 140 * kibibyte);
     const [first, second] = [await taken(answer[form]()), await taken(answer[form]())];
     expect(Buffer.concat(second)).toEqual(Buffer.concat(first));
@@ -74,7 +74,7 @@ describe.each(['text', 'gzip'] as const)('an answer that is too large for one bo
     expect(kept).toBeLessThanOrEqual(140 * kibibyte);
   });
 
-  it('of no configs is a text as well', async () => {
+  it('is valid JSON even with no configs', async () => {
     expect(String(unpack(Buffer.concat(await taken(anAnswer([])[form]()))))).toBe('{"index":7,"items":[]}');
   });
 });

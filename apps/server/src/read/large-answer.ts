@@ -4,23 +4,26 @@ import type { ConfigEntity } from '../configs/config.entity';
 import type { ProjectHead, ProjectPiece } from './project-text';
 import { projectPiece } from './project-text';
 
-/** A separately compressed piece. The trailer of gzip needs checksum and length of everything up to here. */
+/** An independently compressed chunk. The gzip trailer needs the running checksum and length. */
 interface DeflatedPiece extends ProjectPiece {
-  /** The checksum of all text up to the end of this piece. */
+  /** The checksum of all text up to the end of this chunk. */
   readonly crc: number;
   readonly textBytes: number;
 }
 
 const compress = promisify(deflateRaw);
-/** Ends at a byte boundary and refers to nothing before it, so that pieces from different times can be joined. */
+/**
+ * A full flush ends on a byte boundary and has no back-references, so chunks compressed at different times can be
+ * concatenated.
+ */
 const byItself = { level: constants.Z_BEST_SPEED, finishFlush: constants.Z_FULL_FLUSH };
 
-/** RFC 1952: deflate, no name, no time, made on Unix. */
+/** The gzip header (RFC 1952): deflate, no file name, no timestamp, Unix. */
 const gzipHead = Buffer.from([0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0, 3]);
 
 function gzipEnd({ crc, textBytes }: Pick<DeflatedPiece, 'crc' | 'textBytes'>): Buffer {
   const end = Buffer.alloc(10);
-  // An empty final block, because none of the pieces is marked as the last one.
+  // An empty final block, because none of the chunks is marked as final.
   end.writeUInt8(3);
   end.writeUInt32LE(crc, 2);
   end.writeUInt32LE(textBytes % 2 ** 32, 6);
@@ -28,9 +31,9 @@ function gzipEnd({ crc, textBytes }: Pick<DeflatedPiece, 'crc' | 'textBytes'>): 
 }
 
 /**
- * All configs of a project that is too large for one body. Its rows never change, so a slow client still gets a single
- * state. Pieces are made when a client needs them. The first ones, up to `mostKept` bytes with their compressed form,
- * are kept for the next client, so the cost grows steadily with the size.
+ * A response with all configs of a project that is too large for a single buffer. Rows are immutable, so even a slow
+ * client gets a consistent snapshot. Chunks are built on demand. The first `maxCachedBytes` of them, including their
+ * compressed forms, are cached for the next client, so the cost grows gradually with the size.
  */
 export class LargeAnswer {
   readonly #text = new Map<number, ProjectPiece>();
@@ -45,7 +48,7 @@ export class LargeAnswer {
     private readonly mostKept = 32 * 1024 ** 2,
   ) {}
 
-  /** The memory that this uses besides the rows. It grows while clients read. */
+  /** Memory used in addition to the rows. It grows as clients read. */
   get keptBytes(): number {
     return this.#kept + this.rows.length * 8;
   }
@@ -95,9 +98,9 @@ export class LargeAnswer {
     return { next: text.next, bytes, crc: crc32(text.bytes, crc), textBytes: textBytes + text.bytes.length };
   }
 
-  /** Counts a piece as kept if there is room for it. */
+  /** Reserves cache space for a chunk. Returns false if the cache is full. */
   #makeRoomFor({ bytes }: ProjectPiece): boolean {
-    // A short compressed piece keeps the larger buffer that it was written to.
+    // A small compressed chunk retains the larger buffer that it was written to.
     const size = bytes.buffer.byteLength;
     if (this.#kept + size > this.mostKept) return false;
     this.#kept += size;

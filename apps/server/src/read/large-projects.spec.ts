@@ -12,7 +12,7 @@ const { apiKey, hash, hint } = mintApiKey('shop');
 const path = `/v1/read/${apiKey}`;
 const large = JSON.stringify('x'.repeat(1024 ** 2));
 
-describe('all configs of a project that are too many for one body', () => {
+describe('reading a project that is too large for a single buffer', () => {
   let machine: MachineWithLog;
   let { app, events } = {} as ReadApp;
 
@@ -37,7 +37,7 @@ describe('all configs of a project that are too many for one body', () => {
     events.publish(machine.append(updateConfig, { ...at, content: '1', closure }, root).events);
   }
 
-  it('are sent in pieces, complete', async () => {
+  it('streams all configs', async () => {
     const { body, headers } = await ask('get').expect(200);
     expect(headers['content-length']).toBeUndefined();
     expect(body.items).toHaveLength(9);
@@ -47,7 +47,7 @@ describe('all configs of a project that are too many for one body', () => {
       .expect(304);
   });
 
-  it('are not looked at for a caller who has them, also after they have changed', async () => {
+  it('returns 304 without listing the configs, even for the ETag of a new revision', async () => {
     const { headers } = await ask('head').expect(200);
     const looks = looksAtConfigs();
     for (const codings of ['identity', 'gzip', 'br', 'gzip, identity;q=0']) {
@@ -59,7 +59,7 @@ describe('all configs of a project that are too many for one body', () => {
     expect(looks).not.toHaveBeenCalled();
   });
 
-  it('are copied once for all who ask, with and without a body', async () => {
+  it('lists the configs only once for all GET and HEAD requests', async () => {
     await ask('head').expect(200);
     const looks = looksAtConfigs();
     for (const codings of ['identity', 'gzip', 'br']) await ask('get', codings).expect(200);

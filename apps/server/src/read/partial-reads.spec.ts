@@ -35,21 +35,24 @@ const read = (path: string, headers: Record<string, string> = {}) =>
     .get(`/v1/read${path}`)
     .set({ 'X-API-Key': apiKey, ...headers });
 
-describe('a read that includes a config which the node cannot decrypt', () => {
-  it.each(['', '?keys=db,flags'])('lists it as unavailable for a client that accepts that (%s)', async (query) => {
-    const { body, headers } = await read(query, partial).expect(200);
-    expect(body).toEqual({ index: expect.any(Number), unavailable: ['db'], items: [flags] });
-    const revalidate = { 'If-None-Match': headers['etag'] ?? '' };
-    await read(query, { ...partial, ...revalidate }).expect(304);
-    // Older clients would take the omission for a deletion.
-    expect((await read(query, revalidate).expect(503)).body.code).toBe('secrets-key-missing');
-  });
+describe('a read that includes a config that the node cannot decrypt', () => {
+  it.each(['', '?keys=db,flags'])(
+    'lists it as unavailable if the client accepts partial responses (%s)',
+    async (query) => {
+      const { body, headers } = await read(query, partial).expect(200);
+      expect(body).toEqual({ index: expect.any(Number), unavailable: ['db'], items: [flags] });
+      const revalidate = { 'If-None-Match': headers['etag'] ?? '' };
+      await read(query, { ...partial, ...revalidate }).expect(304);
+      // Older clients would take the omission for a deletion.
+      expect((await read(query, revalidate).expect(503)).body.code).toBe('secrets-key-missing');
+    },
+  );
 
-  it('is 503 and not 404 for that config alone', async () => {
+  it('returns 503, not 404, for that config alone', async () => {
     await read('/db', partial).expect(503);
   });
 
-  it('does not affect a client that names only other configs', async () => {
+  it('does not affect a client that requests only other configs', async () => {
     expect((await read('?keys=flags', partial).expect(200)).body).toEqual({
       index: expect.any(Number),
       items: [flags],

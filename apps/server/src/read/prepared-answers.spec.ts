@@ -4,11 +4,11 @@ import { PreparedAnswers } from './prepared-answers';
 
 const aRow = (version: number) => ({ key: 'app', version, content: '{"port":80}', modIndex: version }) as ConfigEntity;
 
-describe('the answers of the read API', () => {
+describe('ResponseCache', () => {
   it.each([
     ['plain', '{"key":"app","version":1,"content":{"port":80}}'],
     ['raw', '{"port":80}'],
-  ] as const)('are made once for each change, however often they are sent: %s', (representation, text) => {
+  ] as const)('builds the %s response once per version of a config', (representation, text) => {
     const prepared = new PreparedAnswers();
     const row = aRow(1);
     const first = prepared.config(row, representation);
@@ -19,7 +19,7 @@ describe('the answers of the read API', () => {
     expect(changed.body).not.toBe(first.body);
   });
 
-  it('hold all configs of a project, made once for each revision of it', () => {
+  it("builds a project's response once per revision", () => {
     const prepared = new PreparedAnswers();
     const rows = jest.fn(() => [aRow(1)]);
     const [revision, next] = [{}, {}];
@@ -31,7 +31,7 @@ describe('the answers of the read API', () => {
     expect(prepared.project(next, '"2"', { index: 2 }, rows)).not.toBe(first);
   });
 
-  it('are one body up to 8 MiB of contents, whatever stands around these', () => {
+  it('uses a single buffer for up to 8 MiB of content, not counting the envelope', () => {
     const prepared = new PreparedAnswers();
     const projectOf = (length: number) =>
       prepared.project({}, '"1"', { index: 1 }, () => [{ ...aRow(1), content: '1'.repeat(length) }]);
@@ -39,7 +39,7 @@ describe('the answers of the read API', () => {
     expect(projectOf(8 * 1024 ** 2 + 1)).not.toHaveProperty('body');
   });
 
-  it('copy the configs of a large project once for each revision too', () => {
+  it('lists the configs of a large project only once per revision', () => {
     const prepared = new PreparedAnswers();
     const large = { ...aRow(1), content: JSON.stringify('x'.repeat(9 * 1024 ** 2)) };
     const rows = jest.fn(() => [large]);
@@ -49,7 +49,7 @@ describe('the answers of the read API', () => {
     expect(rows).toHaveBeenCalledTimes(1);
   });
 
-  it('of large projects stay within the limit of the cache, by the bytes that are kept of each', () => {
+  it('counts the cached bytes of large responses against the cache limit', () => {
     const prepared = new PreparedAnswers();
     // 27 MiB as UTF-8, so only two of them fit into 64 MiB.
     const rows = [{ ...aRow(1), content: JSON.stringify('字'.repeat(9 * 1024 ** 2)) }];
@@ -60,7 +60,7 @@ describe('the answers of the read API', () => {
       expect([...answer.text()]).toHaveLength(1);
       return answer;
     });
-    // The newest first: what has left the cache is made again, and takes the place of another.
+    // Check the newest first, because rebuilding an evicted response evicts another one.
     expect(answerOf(revisions[2]!)).toBe(answers[2]);
     expect(answerOf(revisions[1]!)).toBe(answers[1]);
     expect(answerOf(revisions[0]!)).not.toBe(answers[0]);

@@ -8,26 +8,26 @@ import { LargeAnswer } from './large-answer';
 import { plainText, projectPieces } from './project-text';
 import type { ProjectHead } from './project-text';
 
-/** A response that was built once: the ETag of the plain bytes, and the bytes, compressed on first request. */
+/** A cached response: the uncompressed body with its ETag, and compressed forms that are built on demand. */
 export interface PreparedAnswer {
   readonly etag: string;
   readonly body: Buffer;
   readonly compressed: CompressedBodies;
 }
 
-/** The parts of a config that responses contain. */
+/** The fields of a config that appear in responses. */
 export type ServedConfig = Pick<ConfigEntity, 'key' | 'version' | 'content' | 'modIndex'>;
 
 export type Representation = 'plain' | 'raw';
 
 const mebibyte = 1024 ** 2;
 const cacheBytes = 64 * mebibyte;
-/** The size of the contents. Larger projects are sent in pieces, without a Content-Length. */
+/** Limit on the total content size. Larger projects are streamed in chunks, without a Content-Length. */
 const longestBody = 8 * mebibyte;
 const entryOverhead = 300;
 const nothing = Buffer.alloc(0);
 
-/** A cache with a limit in bytes, compressed bodies included. */
+/** An LRU cache with a size limit in bytes, including compressed bodies. */
 class AnswersOf<Key extends object> {
   readonly #kept = new LRUCache<Key, PreparedAnswer>({
     maxSize: cacheBytes,
@@ -42,7 +42,7 @@ class AnswersOf<Key extends object> {
 
   add(key: Key, etag: string, body: Buffer): PreparedAnswer {
     const onGrown = (): void => {
-      // The cache computes the size again only for a new object.
+      // lru-cache recomputes the size only when it is given a new object.
       if (this.#kept.peek(key)?.body === body) this.#kept.set(key, { ...answer });
     };
     const answer = { etag, body, compressed: new CompressedBodies(body, this.compressor, onGrown) };
@@ -52,8 +52,8 @@ class AnswersOf<Key extends object> {
 }
 
 /**
- * Caches responses by the identity of the row or revision behind them. These never change, because a new version is a
- * new object, so nothing here can be outdated. Entries of deleted objects leave when the cache is full.
+ * Caches responses by the object identity of their row or revision. Those are immutable (a new version is a new
+ * object), so entries never go stale. Entries for deleted objects are evicted when the cache is full.
  */
 @Injectable()
 export class PreparedAnswers {
@@ -81,12 +81,12 @@ export class PreparedAnswers {
       : cache.add(row, `"${row.modIndex}"`, textInOwnMemory(plainText(row)));
   }
 
-  /** The response with all configs of a revision, if it was built before. */
+  /** Returns the response with all configs of a revision, if it is cached. */
   preparedProject(revision: object): PreparedAnswer | undefined {
     return this.#projects.get(revision);
   }
 
-  /** The response with all configs of a revision. Reads its rows only once. */
+  /** Returns the response with all configs of a revision. Calls `rows` only on a cache miss. */
   project(
     revision: object,
     etag: string,
@@ -96,12 +96,12 @@ export class PreparedAnswers {
     const kept = this.#projects.get(revision) ?? this.#largeAnswers.get(revision)?.answer;
     if (kept) return kept;
     const all = rows();
-    // Stops at the limit, because each access of a content fills in its secrets.
+    // Stop at the limit, because reading `content` resolves its secret references.
     let characters = 0;
     if (all.every(({ content }) => (characters += content.length) <= longestBody))
       return this.#projects.add(revision, etag, inOwnMemory(Buffer.concat([...projectPieces(head, all)])));
     const onGrown = (): void => {
-      // The cache computes the size again only for a new object.
+      // lru-cache recomputes the size only when it is given a new object.
       if (this.#largeAnswers.peek(revision)?.answer === answer) this.#largeAnswers.set(revision, { answer });
     };
     const answer = new LargeAnswer(etag, head, all, onGrown);
@@ -109,7 +109,7 @@ export class PreparedAnswers {
     return answer;
   }
 
-  /** A response without a body, for a client that has it already. */
+  /** Returns a response with no body, for a client whose ETag matches. */
   withoutBody(etag: string): PreparedAnswer {
     return { etag, body: nothing, compressed: this.#nothingCompressed };
   }

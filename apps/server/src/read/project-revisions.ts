@@ -8,17 +8,17 @@ import { DomainEvents } from '../consensus/domain-events';
 import type { ProjectEntity } from '../projects/project.entity';
 import { projects } from '../projects/projects.table';
 
-/** All configs of a project between two changes. */
+/** Identifies the state of a project's configs between two changes. */
 export interface ProjectRevision {
-  /** The log index of the change that created it: the same on every node and after every restart. */
+  /** The log index of the change that created this revision. It is the same on every node and across restarts. */
   readonly index: number;
 }
 
 const mostKept = 10_000;
 
 /**
- * Knows the current revision of each project: every change of a config creates one, even a deletion. The rows are read
- * once after a start; afterwards events are enough.
+ * Tracks each project's current revision. Every config change, including a deletion, creates a new one. The rows are
+ * scanned once after startup, and events keep the revision current from then on.
  */
 @Injectable()
 export class ProjectRevisions {
@@ -39,14 +39,17 @@ export class ProjectRevisions {
     const project = this.consensus.state.of(projects).get(projectId) ?? reject('project-not-found');
     const kept = this.#revisions.get(projectId);
     if (kept?.project === project) return kept;
-    // The project itself may have changed later.
+    // The project row itself may have changed more recently than its configs.
     const index = kept ? Math.max(kept.index, project.modIndex) : this.#lastChange(project);
     const revision = { index, project };
     this.#revisions.set(projectId, revision);
     return revision;
   }
 
-  /** Found from the rows: a deleted config has a tombstone, and the project is older than its contents. */
+  /**
+   * Scans the rows for the latest change. Tombstones cover deleted configs, and the project's own index covers an empty
+   * project.
+   */
   #lastChange({ id, modIndex }: ProjectEntity): number {
     let last = modIndex;
     for (const table of [configs, configTombstones]) {

@@ -1,27 +1,27 @@
 import type { ConfigEntity } from '../configs/config.entity';
 
-/** The content is canonical text already; this only adds the members around it. */
+/** Wraps the content, which is already canonical JSON, in the response envelope. */
 export const plainText = ({ key, version, content }: Pick<ConfigEntity, 'key' | 'version' | 'content'>): string =>
   `{"key":${JSON.stringify(key)},"version":${version},"content":${content}}`;
 
-/** The size of one write to a connection: large enough to be efficient, and small enough to buffer for each client. */
+/** The size of one socket write: large enough to be efficient, and small enough to buffer per client. */
 const pieceCharacters = 64 * 1024;
 
-/** A part of the text of all configs of a project. The same rows always give the same pieces. */
+/** A chunk of the JSON response with all configs of a project. The same rows always produce the same chunks. */
 export interface ProjectPiece {
   readonly bytes: Buffer;
-  /** The position of the first row after this piece; after the last row the text is complete. */
+  /** The position of the first row after this chunk. The response is complete when it is past the last row. */
   readonly next: number;
 }
 
-/** The fields of a project response besides its items. */
+/** The fields of a project response other than `items`. */
 export interface ProjectHead {
   readonly index: number;
-  /** The keys of configs that exist but are left out, because this node cannot decrypt their secrets. */
+  /** The keys of configs that exist but are omitted, because this node cannot decrypt their secrets. */
   readonly unavailable?: readonly string[];
 }
 
-/** The piece that begins with the row at `place`. A piece is longer than others only by its last config. */
+/** Builds the chunk that starts at `firstRow`. A chunk exceeds the target size by at most its last config. */
 export function projectPiece(head: ProjectHead, rows: readonly ConfigEntity[], place: number): ProjectPiece {
   const parts = place === 0 ? [`${JSON.stringify(head).slice(0, -1)},"items":[`] : [];
   let next = place;
@@ -34,7 +34,7 @@ export function projectPiece(head: ProjectHead, rows: readonly ConfigEntity[], p
   return { bytes: Buffer.from(parts.join('')), next };
 }
 
-/** The text of all configs of a project in pieces, each made when it is asked for. */
+/** Lazily yields the JSON response with all configs of a project, in chunks. */
 export function* projectPieces(head: ProjectHead, rows: readonly ConfigEntity[]): Generator<Buffer> {
   let next = 0;
   do {

@@ -8,7 +8,7 @@ import { ApiKeyAuthentication } from '../projects/api-key-authentication';
 import { ApiKeys } from '../projects/api-keys';
 import { ReadLimit } from './read-limit';
 
-/** Admits requests to the read API: waits for the barrier, checks the credential and applies the limit of reads. */
+/** Admits requests to the read API: waits for the barrier, checks the API key and applies the rate limit. */
 @Injectable()
 export class ReadAdmission {
   constructor(
@@ -18,19 +18,22 @@ export class ReadAdmission {
     private readonly limit: ReadLimit,
   ) {}
 
-  /** Afterwards the state may answer. The key may have been replaced since its check, so callers check it again. */
+  /**
+   * Resolves when the request can be served from local state. Callers must check the API key again, because it may have
+   * been rotated in the meantime.
+   */
   async admit(request: ContextRequest, apiKey: string): Promise<void> {
     const { context } = request;
     await this.#waitForRead(readConsistencyOf(request), apiKey, context.deadline);
-    // The authentication reads it from here, wherever it was sent.
+    // Authentication reads the key from here, whether it came in the path or the header.
     request.params['apiKey'] = apiKey;
     context.apiKeyProjectId = await this.authentication.authenticate(request);
     await this.limit.count(apiKey, request.res);
   }
 
   /**
-   * Without a valid key, a client waits for one round at most, not for an index of its choice. An unknown key may have
-   * been created on another node; after a confirmed round it is known here.
+   * A client without a valid key waits for at most one barrier round, never for an index of its choice. That round is
+   * needed because an unknown key may have just been created on another node.
    */
   async #waitForRead(read: ReadConsistency, apiKey: string, deadline: Deadline): Promise<void> {
     const waits = read.minIndex !== null && read.minIndex > this.consensus.appliedIndex;

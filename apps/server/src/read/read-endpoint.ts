@@ -15,8 +15,8 @@ import { waitOf } from './watch/wait.rules';
 import { WaitingReads } from './watch/waiting-reads';
 
 /**
- * Answers one request to the read API: waits for the barrier, then checks the credential and reads from the same state.
- * Most reads never get here, because `FastReads` answers them before Express.
+ * Serves a request to the read API: waits for the barrier, then checks the API key and reads from the same state. Most
+ * reads never get here, because `FastReads` serves them before Express.
  */
 @Injectable()
 export class ReadEndpoint {
@@ -28,7 +28,7 @@ export class ReadEndpoint {
     private readonly waiting: WaitingReads,
   ) {}
 
-  /** `first` and `second` are the parts of the path after `/v1/read`. */
+  /** `first` and `second` are the path segments after `/v1/read`. */
   async answer(
     request: ContextRequest,
     response: Response,
@@ -61,7 +61,7 @@ export class ReadEndpoint {
     if (readConsistencyOf(request).level === 'local')
       response.setHeader('X-Config-Age', configAge(this.consensus.stateAgeMs));
     response.vary('X-API-Key, Accept-Encoding').setHeader('Cache-Control', 'private, no-cache');
-    // The key may have been replaced during the authentication.
+    // The key may have been rotated during authentication.
     const projectId = this.apiKeys.projectOf(apiKey) ?? reject('invalid-api-key');
     const known = request.headers['if-none-match'];
     const selected = keys === undefined ? null : new Set(keys.split(','));
@@ -78,10 +78,7 @@ export class ReadEndpoint {
   }
 }
 
-/**
- * A waiting read takes as long as nothing changes, which says nothing about speed. So metrics count it under a
- * route of its own.
- */
+/** The duration of a long poll says nothing about latency, so metrics count it under a separate route. */
 function labelWaiting(request: ContextRequest): void {
   const { path } = request.route as { readonly path: string };
   request.route = { path: `${path}?waitIndex` };
@@ -95,7 +92,9 @@ function refuseMisplaced(
   misplaced: readonly (keyof ReadConfigQuery)[],
   readsAll: boolean,
 ): void {
-  const message = readsAll ? 'goes with one config, not with all of them' : 'goes with all configs, not with one';
+  const message = readsAll
+    ? 'can be used only when reading a single config'
+    : 'can be used only when reading all configs';
   const errors = misplaced
     .filter((parameter) => query[parameter] !== undefined)
     .map((parameter) => ({ parameter, message }));

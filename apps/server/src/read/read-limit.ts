@@ -11,7 +11,7 @@ type Header = readonly [name: string, value: string];
 
 const unlimited: readonly Header[] = [];
 
-/** Limits the reads per minute with each API key, however they are answered. */
+/** Limits reads per minute for each API key, on both the fast path and the routes. */
 @Injectable()
 export class ReadLimit {
   readonly #limit: RequestLimit | undefined;
@@ -20,7 +20,7 @@ export class ReadLimit {
     this.#limit = limits.aMinute('key', rateLimitRead);
   }
 
-  /** Counts the read and adds headers about the limit. Rejects `rate-limited` beyond it. */
+  /** Counts the read and sets the rate limit headers. Rejects with `rate-limited` if the limit is exceeded. */
   async count(apiKey: string, response: Pick<ServerResponse, 'setHeader'> | undefined): Promise<void> {
     if (!this.#limit) return;
     const allowance = await this.#limit.consume(hashApiKey(apiKey));
@@ -28,7 +28,10 @@ export class ReadLimit {
     if (!allowance.isAllowed) throw rateLimited(allowance.resetMs);
   }
 
-  /** Counts the read and returns the headers about the limit. Undefined, and not counted, if it may be exceeded. */
+  /**
+   * Counts the read and returns the rate limit headers. Returns undefined, without counting, if the limit might be
+   * exceeded.
+   */
   countNow(apiKey: string): readonly Header[] | undefined {
     if (!this.#limit) return unlimited;
     const allowance = this.#limit.consumeNow(hashApiKey(apiKey));

@@ -18,19 +18,19 @@ function codeOf(read: () => ReadTarget): string {
   throw new Error('accepted');
 }
 
-describe('the target of a read', () => {
+describe('findTarget', () => {
   it.each([
     [undefined, [apiKey, 'app'], { apiKey, key: 'app' }],
     [undefined, [apiKey], { apiKey, key: null }],
     [apiKey, ['app'], { apiKey, key: 'app' }],
     [apiKey, [], { apiKey, key: null }],
-    // Longer by one character: it can be a config's key and nothing else.
+    // One character too long for an API key, so it can only be a config key.
     [apiKey, [`${other}x`], { apiKey, key: `${other}x` }],
     [undefined, [apiKey, other], { apiKey, key: other }],
-    // What the key is good for is not for this function to say.
+    // This function does not validate the API key.
     ['nonsense', ['app'], { apiKey: 'nonsense', key: 'app' }],
     [undefined, ['cfg_cut-off'], { apiKey: 'cfg_cut-off', key: null }],
-  ])('header %s, path %j', (header, path, expected) => expect(readTarget(header, path)).toEqual(expected));
+  ])('parses header %s and path %j', (header, path, expected) => expect(readTarget(header, path)).toEqual(expected));
 
   it.each([
     [apiKey, [apiKey]],
@@ -38,17 +38,17 @@ describe('the target of a read', () => {
     [apiKey, [apiKey, 'app']],
     [apiKey, ['app', 'db']],
     ['', [apiKey]],
-  ])('refuses two API keys: header %j, path %j', (header, path) =>
+  ])('rejects two API keys: header %j, path %j', (header, path) =>
     expect(codeOf(() => readTarget(header, path))).toBe('validation-failed'),
   );
 
-  it.each([[[]], [['app']]])('refuses a request without any, and says where it belongs: path %j', (path) =>
+  it.each([[[]], [['app']]])('rejects a missing API key and explains where to send it: path %j', (path) =>
     expect(() => readTarget(undefined, path)).toThrow(/^Send the API key in the header X-API-Key/),
   );
 });
 
-describe('the target of a watch', () => {
-  it('is named by the header or by the path', () => {
+describe('findWatchTarget', () => {
+  it('takes the API key from the header or the path', () => {
     expect(findWatchTarget(apiKey)).toEqual({ apiKey, key: null });
     expect(findWatchTarget(undefined, apiKey)).toEqual({ apiKey, key: null });
   });
@@ -57,7 +57,7 @@ describe('the target of a watch', () => {
     [apiKey, apiKey, 'validation-failed'],
     [apiKey, 'app', 'validation-failed'],
     [undefined, undefined, 'invalid-api-key'],
-  ])('header %s, path %s: %s', (header, inPath, code) =>
+  ])('rejects header %s and path %s with %s', (header, inPath, code) =>
     expect(codeOf(() => requireTarget(findWatchTarget(header, inPath)))).toBe(code),
   );
 });

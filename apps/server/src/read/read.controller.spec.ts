@@ -37,7 +37,7 @@ describe('the read API', () => {
 
   afterEach(() => app.close());
 
-  describe('an index that is far away', () => {
+  describe('a minIndex far in the future', () => {
     const never = new Promise<number>(() => undefined);
     const path = (key: string) => `/${key}/app?minIndex=999999999999`;
     const onFarIndex = (wait: () => Promise<number>) =>
@@ -45,13 +45,13 @@ describe('the read API', () => {
         .spyOn(consensus, 'barrier')
         .mockImplementation((read) => (read.minIndex === null ? Promise.resolve(0) : wait()));
 
-    it('is not waited for with a key that nobody knows', async () => {
+    it('is not awaited with an unknown API key', async () => {
       onFarIndex(() => never);
       const { body } = await get(path(mintApiKey('shop').apiKey)).expect(401);
       expect(body.code).toBe('invalid-api-key');
     });
 
-    it('is waited for with a good key, also one that was made elsewhere a moment ago', async () => {
+    it('is awaited with a valid API key, even one just created on another node', async () => {
       const far = onFarIndex(() => Promise.resolve(0));
       await get(path(apiKey)).expect(200);
       expect(far).toHaveBeenCalledTimes(1);
@@ -93,11 +93,11 @@ describe('the read API', () => {
     'a deletion': () => apply(deleteConfig, { ...at, ...noPrecondition }),
   };
 
-  describe('of one config', () => {
+  describe('reading one config', () => {
     it.each([
       ['with the key in the path', () => get(`/${apiKey}/app`)],
       ['with the key in the header', () => get('/app').set('X-API-Key', apiKey)],
-    ])('answers it %s', async (_name, send) => {
+    ])('returns the config %s', async (_name, send) => {
       const { text, headers } = await send().expect(200);
       expect(text).toBe(`{"key":"app","version":1,"content":${content}}`);
       expect(headers).toMatchObject({
@@ -110,7 +110,7 @@ describe('the read API', () => {
       });
     });
 
-    it('answers the bare content, byte for byte, under an ETag of its own', async () => {
+    it('returns the raw content byte for byte, with a distinct ETag', async () => {
       const plain = await get(`/${apiKey}/app`).expect(200);
       const raw = await get(`/${apiKey}/app?raw=true`).expect(200);
       expect(raw.text).toBe(content);
@@ -119,7 +119,7 @@ describe('the read API', () => {
       await again.expect(200, plain.text);
     });
 
-    it('answers 304 with the same headers and no body while nothing has changed', async () => {
+    it('returns 304 with the same headers and no body until the config changes', async () => {
       const first = await get(`/${apiKey}/app`);
       const second = await get(`/${apiKey}/app`).set('If-None-Match', `"0", W/${first.headers['etag']}`).expect(304);
       expect(second.text).toBe('');
@@ -132,7 +132,7 @@ describe('the read API', () => {
       expect(third.body).toEqual({ key: 'app', version: 2, content: 1 });
     });
 
-    it('answers HEAD like GET without a body', async () => {
+    it('responds to HEAD like GET, without a body', async () => {
       const path = `/v1/read/${apiKey}/app`;
       const body = await get(`/${apiKey}/app`);
       const head = await request(app.getHttpServer()).head(path).expect(200);
@@ -143,7 +143,7 @@ describe('the read API', () => {
       });
     });
 
-    it('answers config-not-found for a key that is not there, and never repeats the API key', async () => {
+    it('returns config-not-found for a missing config, without echoing the API key', async () => {
       const { text, body } = await get(`/${apiKey}/nothing`).expect(404);
       expect(body).toMatchObject({ code: 'config-not-found', instance: '/v1/read/***/nothing' });
       expect(text).not.toContain(apiKey);
@@ -151,7 +151,7 @@ describe('the read API', () => {
       await get(`/${apiKey}/app`).expect(404);
     });
 
-    it('reads a config whose key looks like an API key by its path, and refuses it by header', async () => {
+    it('reads a config whose key looks like an API key with path authentication, but not with the header', async () => {
       const key = mintApiKey('shop').apiKey;
       apply(createConfig, { projectId: 'shop', key, schemaId: 's1', content: '1', closure });
       await get(`/${apiKey}/${key}`).expect(200, { key, version: 1, content: 1 });
@@ -160,10 +160,10 @@ describe('the read API', () => {
     });
   });
 
-  describe('of all configs', () => {
+  describe('reading all configs', () => {
     const project = () => get(`/${apiKey}`).expect(200);
 
-    it('answers them by key, with the index of the last change', async () => {
+    it('returns them sorted by key, with the index of the last change', async () => {
       changes['a new config']?.();
       const changeIndex = machine.index;
       addConfig(machine, 'p1', 'elsewhere', 's1');
@@ -175,12 +175,12 @@ describe('the read API', () => {
       await get('').set('X-API-Key', apiKey).expect(200, text);
     });
 
-    it('answers none for an empty project', async () => {
+    it('returns no items for an empty project', async () => {
       changes['a deletion']?.();
       expect((await project()).body).toMatchObject({ items: [] });
     });
 
-    it.each(Object.keys(changes))('has a new ETag after %s', async (name) => {
+    it.each(Object.keys(changes))('returns a new ETag after %s', async (name) => {
       const before = await project();
       await get(`/${apiKey}`)
         .set('If-None-Match', before.headers['etag'] ?? '')
@@ -193,7 +193,7 @@ describe('the read API', () => {
       expect(after.body.index).toBe(machine.index);
     });
 
-    it('keeps its ETag while other projects change', async () => {
+    it('keeps the ETag when other projects change', async () => {
       const before = await project();
       addConfig(machine, 'p1', 'elsewhere', 's1');
       await get(`/${apiKey}`)
@@ -201,7 +201,7 @@ describe('the read API', () => {
         .expect(304);
     });
 
-    it('finds the same ETag from the rows alone, without having heard of the changes', async () => {
+    it('derives the same ETag from the rows alone, without events', async () => {
       for (const change of Object.values(changes)) change();
       apply(updateProject, { projectId: 'shop', name: 'shop 2', ifMatch: null });
       apply(createConfig, { ...at, schemaId: 's1', content: '3', closure });
@@ -210,7 +210,7 @@ describe('the read API', () => {
       expect(`"${fresh.of('shop').index}"`).toBe(headers['etag']);
     });
 
-    it('refuses raw', async () => {
+    it('rejects the raw parameter', async () => {
       const { body } = await get(`/${apiKey}?raw=true`).expect(400);
       expect(body).toMatchObject({ code: 'validation-failed', errors: [{ parameter: 'raw' }] });
     });
@@ -219,17 +219,17 @@ describe('the read API', () => {
   it.each([
     ['an unknown key', () => get(`/${mintApiKey('shop').apiKey}/app`)],
     ['an unknown key in the header', () => get('/app').set('X-API-Key', mintApiKey('shop').apiKey)],
-    ['something that is no key', () => get('/app')],
-    ['two parts, neither of them a key', () => get('/app/db')],
+    ['a config key without an API key', () => get('/app')],
+    ['two segments without an API key', () => get('/app/db')],
     ['no key', () => get('')],
     ['an empty header', () => get('/app').set('X-API-Key', '')],
-  ])('refuses %s', async (_name, send) => {
+  ])('rejects %s', async (_name, send) => {
     const { body, headers } = await send().expect(401);
     expect(body.code).toBe('invalid-api-key');
     expect(headers['www-authenticate']).toBe('ApiKey');
   });
 
-  it('refuses a key from the moment it is replaced, also one that is replaced while the request waits', async () => {
+  it('rejects a key as soon as it is rotated, even while the request is waiting', async () => {
     await get(`/${apiKey}/app`).expect(200);
     const next = mintApiKey('shop');
     const authentication = app.get(ApiKeyAuthentication);
@@ -256,13 +256,13 @@ describe('the read API', () => {
     'minIndex=-1',
     'maxStaleness=1s',
     'raw=true&raw=true',
-  ])('refuses ?%s', async (query) => {
+  ])('rejects ?%s', async (query) => {
     const { body } = await get(`/${apiKey}/app?${query}`).expect(400);
     const parameter = query.split('=')[0];
     expect(body).toMatchObject({ code: 'validation-failed', errors: [{ parameter }] });
   });
 
-  it('takes the consistency parameters', async () => {
+  it('accepts the consistency parameters', async () => {
     await get(`/${apiKey}/app?consistency=local&maxStaleness=5s&minIndex=1`).expect(200);
     await get(`/${apiKey}?consistency=linearizable`).expect(200);
   });

@@ -7,9 +7,9 @@ import { ReadEndpoint } from './read-endpoint';
 import { ReadRoute } from './read.docs';
 import { ReadConfigQuery, ReadProjectQuery } from './read.dto';
 
-const both = 'Sending the header X-API-Key as well is refused.';
+const both = 'Requests that also send the X-API-Key header are rejected.';
 
-/** The public read API: the API key is the credential, in the path or in a header. */
+/** The public read API. Authenticates with an API key in the path or in a header. */
 @ApiTags('Read')
 @Public()
 @Controller('v1/read')
@@ -20,7 +20,8 @@ export class ReadController {
   @ReadRoute({
     operationId: 'readSnapshot',
     summary: 'Read all configs of a project',
-    description: 'All as of one index. The API key is in the header X-API-Key.',
+    description:
+      'Returns a consistent snapshot of all configs, as of a single log index. Send the API key in the X-API-Key header.',
     answers: 'project',
     credential: 'header',
   })
@@ -31,9 +32,12 @@ export class ReadController {
   @Get(':apiKeyOrKey')
   @ReadRoute({
     operationId: 'readConfigOrSnapshot',
-    summary: 'Read one config by header, or all by path',
+    summary: 'Read one config or all configs',
     description:
-      'With the header X-API-Key: the config of this key. Without it: this is the API key, and the answer has all configs as of one index. With the header, a part that looks like an API key is refused as a second one; a config whose key looks so is read by `/v1/read/{apiKey}/{key}`.',
+      'With the X-API-Key header, the path segment is a config key and the response is that config. Without the ' +
+      'header, the segment is the API key and the response is a snapshot of all configs. If the header is set ' +
+      'and the segment also looks like an API key, the request is rejected. To read a config whose key looks ' +
+      'like an API key, use `/v1/read/{apiKey}/{key}`.',
     answers: 'either',
     credential: 'either',
   })
@@ -50,7 +54,7 @@ export class ReadController {
   @ReadRoute({
     operationId: 'readConfig',
     summary: 'Read one config',
-    description: `The API key is in the path; it then shows in the logs of proxies, which the header avoids. ${both}`,
+    description: `Takes the API key in the path. Prefer the X-API-Key header, because proxies may log the path. ${both}`,
     answers: 'config',
     credential: 'path',
   })

@@ -5,15 +5,16 @@ import { Problems } from '../common/http/problem-docs';
 import { ReadConfigDto, ReadSnapshotDto } from './read.dto';
 
 const headers = {
-  ETag: { description: 'For If-None-Match.', schema: { type: 'string' as const } },
-  'X-Config-Index': { description: 'The log index that the answer reflects.', schema: { type: 'integer' as const } },
+  ETag: { description: 'Send this value in If-None-Match to revalidate.', schema: { type: 'string' as const } },
+  'X-Config-Index': { description: 'The log index that this response reflects.', schema: { type: 'integer' as const } },
   ...age,
   'Content-Encoding': {
-    description: 'gzip or br where the caller takes it and the body is larger than 1 KiB. Each has an ETag of its own.',
+    description:
+      'gzip or br, if the client accepts it and the body is larger than 1 KiB. Each encoding has its own ETag.',
     schema: { type: 'string' as const },
   },
   'Cache-Control': {
-    description: 'private, no-cache: ask again with If-None-Match.',
+    description: 'Always `private, no-cache`. Revalidate with If-None-Match.',
     schema: { type: 'string' as const },
   },
 };
@@ -22,13 +23,14 @@ const partialHeader = {
   name: 'X-Config-Partial',
   required: false,
   description:
-    'With `true`, a read of several configs lists those that the node cannot decrypt under `unavailable`, instead of failing with 503 `secrets-key-missing`.',
+    'If `true`, a read of several configs lists any that the node cannot decrypt in `unavailable`, instead of ' +
+    'failing with 503 `secrets-key-missing`.',
   schema: { type: 'string' as const },
 };
 
 const config = { $ref: getSchemaPath(ReadConfigDto) };
 const project = { $ref: getSchemaPath(ReadSnapshotDto) };
-const raw = { description: 'With raw=true: the bare content, any JSON value.' };
+const raw = { description: 'With `raw=true`, only the content, which can be any JSON value.' };
 
 const shapes = {
   config: [config, raw],
@@ -36,7 +38,7 @@ const shapes = {
   either: [config, raw, project],
 } as const;
 
-/** The header is not needed if the path has the API key, and optional if the path may have it. */
+/** The header is not needed if the path contains the API key, and optional if it may. */
 const security: Readonly<Record<ReadRouteDocs['credential'], Record<string, string[]>[]>> = {
   header: [{ apiKey: [] }],
   path: [],
@@ -48,7 +50,7 @@ export interface ReadRouteDocs {
   readonly summary: string;
   readonly description: string;
   readonly answers: keyof typeof shapes;
-  /** The place of the API key. */
+  /** Where the API key is sent. */
   readonly credential: 'header' | 'path' | 'either';
 }
 
@@ -61,12 +63,12 @@ export function ReadRoute({ operationId, summary, description, answers, credenti
     ApiHeader({
       name: 'If-None-Match',
       required: false,
-      description: 'The ETag of an earlier answer, in whichever coding it came: 304 when it still holds.',
+      description: 'The ETag of an earlier response, in any encoding. Returns 304 if nothing has changed.',
       schema: { type: 'string' },
     }),
     ...(answers === 'config' ? [] : [ApiHeader(partialHeader)]),
     ApiResponse({ status: 200, description: 'OK', headers, content: { 'application/json': { schema } } }),
-    ApiResponse({ status: 304, description: 'The ETag in If-None-Match still holds; no body.', headers }),
+    ApiResponse({ status: 304, description: 'Not modified. The response has no body.', headers }),
     Problems(
       'secrets-key-missing',
       'validation-failed',

@@ -7,38 +7,41 @@ import { TakesTrueOrFalse } from '../common/http/true-or-false';
 import { AnyJson } from '../schemas/any-json';
 
 const key = keyPattern.source.slice(1, -1);
-/** Config keys, separated by commas. */
+/** Matches a comma-separated list of config keys. */
 export const keyList = new RegExp(`^${key}(,${key}){0,199}$`);
 
 export class ReadProjectQuery extends ReadQuery {
   @ApiPropertyOptional({
     type: String,
     description:
-      'Only these configs, such as app.settings,database, at most 200 keys. Those that do not exist are left out. By default: all.',
+      'A comma-separated list of up to 200 config keys, such as `app.settings,database`. Configs that do not ' +
+      'exist are omitted. Defaults to all configs.',
   })
   @IsOptional()
-  @Matches(keyList, { message: 'keys must be config keys, separated by commas, at most 200' })
+  @Matches(keyList, { message: 'keys must be a comma-separated list of at most 200 config keys' })
   readonly keys?: string;
 }
 
 export class ReadConfigQuery extends ReadProjectQuery {
-  @TakesTrueOrFalse('false', 'true: the bare content of one config, without the members around it.')
+  @TakesTrueOrFalse('false', 'If true, returns only the content of a single config, without its key and version.')
   readonly raw?: TrueOrFalse;
 
   @ApiPropertyOptional({
     type: 'integer',
     minimum: 0,
     description:
-      'Wait until the config changes after this log index (X-Config-Index of an earlier answer). When `wait` is over: 304, or 404 for a config that is not there.',
+      'Long polling: wait until the config changes after this log index (the X-Config-Index of an earlier ' +
+      'response). If `wait` elapses first, returns 304, or 404 if the config does not exist.',
   })
   @IsOptional()
-  @Matches(indexPattern, { message: 'waitIndex must be a whole number' })
+  @Matches(indexPattern, { message: 'waitIndex must be an integer' })
   readonly waitIndex?: string;
 
   @ApiPropertyOptional({
     type: String,
-    // No example and no default: the page at /docs would send them even without waitIndex.
-    description: 'With waitIndex: how long to wait, such as 10s; at most 5m, and 30s when it is not said.',
+    // No example or default, because the /docs page would send them even without waitIndex.
+    description:
+      'How long to wait for a change, such as `10s`. Requires `waitIndex`. Defaults to 30s, with a maximum of 5m.',
   })
   @IsOptional()
   @Matches(/^\d{1,12}(ms|s|m|h|d)$/, { message: 'wait must be a duration such as 30s' })
@@ -60,17 +63,18 @@ export class ReadSnapshotDto {
   @ApiProperty({
     type: 'integer',
     example: 42,
-    description: 'Log index of the newest change in the project: the items are what the log made of it up to here.',
+    description: 'The log index of the latest change in the project. The items reflect all changes up to this index.',
   })
   readonly index: number;
 
   @ApiPropertyOptional({
     type: [String],
     description:
-      'Only with `X-Config-Partial: true`: the keys of configs that exist but are not in `items`, because the node cannot decrypt their secrets.',
+      'The keys of configs that exist but are missing from `items`, because the node cannot decrypt their ' +
+      'secrets. Returned only with `X-Config-Partial: true`.',
   })
   readonly unavailable?: readonly string[];
 
-  @ApiProperty({ type: [ReadConfigDto], description: 'Every config of the project, by key.' })
+  @ApiProperty({ type: [ReadConfigDto], description: 'The configs of the project, sorted by key.' })
   readonly items: ReadConfigDto[];
 }

@@ -17,14 +17,14 @@ import { projectPieces } from './project-text';
 import type { ProjectHead } from './project-text';
 import type { Audience } from './watch/event-frames';
 
-/** Responses are cached for this many lists of keys: most clients of a service request the same one. */
+/** The number of key lists to cache responses for. Most instances of a service request the same list. */
 const keptSelections = 1_000;
 
-/** With only some of the configs, it also depends on which: somebody who asks for more does not have them yet. */
+/** The ETag of a selection also depends on its keys, so that a client that requests more keys does not get a 304. */
 const etagOf = ({ index }: Pick<ProjectRevision, 'index'>, selection?: readonly string[]): string =>
   selection === undefined ? `"${index}"` : `"${index}.${markOf(selection.join())}"`;
 
-/** Builds the responses of the read API from the current state, synchronously. */
+/** Builds read API responses synchronously from the current state. */
 @Injectable()
 export class ReadService {
   readonly #selections = new LRUCache<string, object>({ max: keptSelections });
@@ -45,7 +45,7 @@ export class ReadService {
     return this.projectAtHand(projectId, ifNoneMatch) ?? this.#projectAnswer(projectId);
   }
 
-  /** All configs, if the response is ready. A caller who already has this revision only needs its ETag. */
+  /** Returns the response with all configs if it is cached, or if the client's ETag matches and no body is needed. */
   projectAtHand(projectId: string, ifNoneMatch?: string): PreparedAnswer | undefined {
     const revision = this.revisions.of(projectId);
     const held = this.prepared.preparedProject(revision);
@@ -54,7 +54,7 @@ export class ReadService {
     return namesEtag(ifNoneMatch, etag) ? this.prepared.withoutBody(etag) : undefined;
   }
 
-  /** The configs with these keys, without any that do not exist. */
+  /** Returns the configs with these keys, omitting any that do not exist. */
   selection(projectId: string, keys: ReadonlySet<string>, ifNoneMatch?: string): PreparedAnswer | LargeAnswer {
     const revision = this.revisions.of(projectId);
     const selected = [projectId, ...[...keys].sort()];
@@ -62,8 +62,8 @@ export class ReadService {
   }
 
   /**
-   * The configs that this node can decrypt, and the keys of the others. Only for clients that ask for it: older ones would
-   * take the omitted configs for deleted. Undefined if all can be decrypted.
+   * Returns the configs that this node can decrypt, plus the keys of the others, or undefined if it can decrypt all of
+   * them. Clients must opt in, because older ones would treat an omitted config as deleted.
    */
   partial(
     projectId: string,
@@ -74,7 +74,7 @@ export class ReadService {
     const filled = stored.map((row) => this.secrets.tryFill(row));
     const unavailable = stored.filter((_row, n) => !filled[n]).map(({ key }) => key);
     if (unavailable.length === 0) return undefined;
-    // No config key has a space, so this never equals a complete selection.
+    // Config keys cannot contain spaces, so this never collides with a complete selection.
     const selected = [projectId, ...[...(keys ?? [])].sort(), `without ${markOf(unavailable.join())}`];
     const head = { index: this.revisions.of(projectId).index, unavailable };
     return this.#selected(head, selected, () => filled.filter((row) => row !== undefined), ifNoneMatch);
@@ -94,15 +94,15 @@ export class ReadService {
     return this.prepared.project(selection, etag, head, rows);
   }
 
-  /** Rejects if the values for services are not at hand, because this node lacks a key. */
+  /** Rejects if this node lacks an encryption key needed to resolve the secrets in these configs. */
   requireSecrets(projectId: string, keys: ReadonlySet<string> | null): void {
     this.secrets.requireKeys(projectId, () => this.#storedRows(projectId, keys));
   }
 
-  /** The text of the configs with these keys, or of all, in pieces. People get the references to secrets as they are. */
+  /** Returns the JSON for the given configs, or for all of them, in chunks. Users get secret references unresolved. */
   projectPieces(projectId: string, keys: ReadonlySet<string> | null, audience: Audience): Iterable<Buffer> {
     const head = { index: this.revisions.of(projectId).index };
-    if (audience === 'people') return projectPieces(head, this.#storedRows(projectId, keys));
+    if (audience === 'users') return projectPieces(head, this.#storedRows(projectId, keys));
     if (keys === null) {
       const answer = this.#projectAnswer(projectId);
       return 'body' in answer ? [answer.body] : answer.text();

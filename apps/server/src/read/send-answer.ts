@@ -8,7 +8,7 @@ import { representationInTime, representationNow } from './compression/represent
 import type { LargeAnswer } from './large-answer';
 import type { PreparedAnswer } from './prepared-answers';
 
-/** Sends 304 if the client has the current version, otherwise the body in a coding that it accepts. */
+/** Sends 304 if the client has the current version, and otherwise the body in an encoding that the client accepts. */
 export function sendAnswer(
   request: Request,
   response: Response,
@@ -25,7 +25,7 @@ export function sendAnswer(
   return ready ? send(ready) : representationInTime(answer, accepted).then(send);
 }
 
-/** Whether there is a body to send. Node leaves it out of the answer to HEAD. */
+/** Sets the status and headers, and returns whether a body should follow. Node omits the body for HEAD. */
 function beginAnswer(
   request: Request,
   response: Response,
@@ -51,14 +51,14 @@ function sendLarge(
   { preferred }: AcceptedCodings,
   isUnchanged: boolean,
 ): void {
-  // Pieces compressed with gzip are cached for the next client; Brotli would have to compress again for each.
+  // Prefer gzip, whose chunks are cached for the next client. Brotli would have to compress again for each client.
   const coding = preferred.includes('gzip') ? 'gzip' : (preferred[0] ?? null);
   const { etag } = answer;
   if (!beginAnswer(request, response, etag, { etag: etagIn(etag, coding), coding }, isUnchanged)) return;
   if (request.method === 'HEAD') return void response.end();
-  // Node makes each piece when the client has taken the one before.
+  // Backpressure ensures that each chunk is built only after the client has read the previous one.
   const pieces = Readable.from(coding === 'gzip' ? answer.gzip() : answer.text());
-  // If the client has closed the connection, there is nobody to answer.
+  // Ignore errors: the client has closed the connection.
   const onEnded = (): void => undefined;
   if (coding === 'br') pipeline(pieces, compressing(coding), response, onEnded);
   else pipeline(pieces, response, onEnded);

@@ -7,9 +7,9 @@ import { roleOf } from './roles.permissions';
 import { roleIn } from './role.rules';
 
 /**
- * The name under which the reader sees a user who changed something in these projects. It is the e-mail address if the
- * reader also finds that in the members or the audit trail of one of them, otherwise the part before the `@`. Null for
- * the node itself and for deleted users.
+ * Returns the display name of a user who made a change in these projects. This is the email address if the reader could
+ * also find it in the member list or audit log of one of the projects, and otherwise the part before the `@`. Returns
+ * null for the system and for deleted users.
  */
 export function actorName(
   state: StateView,
@@ -20,7 +20,7 @@ export function actorName(
   const actor = actorId === null ? undefined : state.of(users).get(actorId);
   if (!actor) return null;
   const isKnown = actor.id === reader.actorId || knowsAddress(state, reader, actor, projectIds);
-  // Not the name that users give themselves, because they could take that of somebody else.
+  // Do not use the self-chosen name, which would allow impersonation.
   return isKnown ? actor.email : actor.email.slice(0, actor.email.lastIndexOf('@'));
 }
 
@@ -30,7 +30,7 @@ function knowsAddress(
   { id: actorId }: UserEntity,
   projectIds: readonly string[],
 ): boolean {
-  // Programs read neither the members nor the audit trail.
+  // API tokens can read neither the member list nor the audit log.
   if (reader.actorId === null || reader.token) return false;
   if (isAdministratorId(state, reader.actorId)) return true;
   return projectIds.some((projectId) => {

@@ -9,7 +9,8 @@ const group = {
   minLength: 1,
   maxLength: 250,
   example: 'shop-developers',
-  description: "The group, exactly as the provider names it: Entra's are ids, Keycloak's may begin with a slash.",
+  description:
+    'The group name, exactly as the identity provider reports it. Entra uses IDs, and Keycloak names may start with a slash.',
 };
 
 export class GroupQuery {
@@ -29,7 +30,7 @@ export class SetGroupRoleDto extends GroupRoleChangeDto {
   @ApiProperty(group)
   @IsString()
   @Length(1, 250)
-  @Matches(/^[^\p{Cc}]*$/u, { message: 'must have no control characters' })
+  @Matches(/^[^\p{Cc}]*$/u, { message: 'must not contain control characters' })
   @Matches(visible, { message: 'must not be blank' })
   readonly group: string;
 }

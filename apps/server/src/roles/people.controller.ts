@@ -19,9 +19,10 @@ export class PeopleController {
   @Requires(anyUser)
   @ApiOperation({
     operationId: 'getPeople',
-    summary: "Get the names of people from the company's account",
+    summary: 'Get the display names of SSO users',
     description:
-      'To show them in the place of addresses. Nobody can change such a name here, unlike the `name` of a user.',
+      'Returns the names that the identity provider reports, for display instead of email addresses. Unlike a ' +
+      "user's `name`, they cannot be edited in Config Guardian.",
   })
   @Reads(PeopleDto, { list: true, problems: ['forbidden'] })
   get(@Query() { ids }: PeopleQuery, @Ctx() context: RequestContext): PeopleDto {

@@ -7,7 +7,7 @@ import { namesOf } from './people.rules';
 
 const issuer = 'https://login.example.com';
 
-describe("the names of people from the company's account", () => {
+describe('the display names of SSO users', () => {
   const log = aMachineWithMembers(accountsFeature);
   const nameOf = (userId: string) => (userId === 'edith' ? 'Edith Clarke' : 'Stan Ulam');
   for (const userId of ['edith', 'stan']) {
@@ -20,13 +20,13 @@ describe("the names of people from the company's account", () => {
   const seenBy = (actorId: string): readonly string[] =>
     namesOf(log.state, { actorId }, ['root', 'edith', 'vic', 'stan', 'nobody']).map(({ name }) => name);
 
-  it('are for those who share a project with them, and for system administrators', () => {
+  it('are visible to users who share a project with them, and to system administrators', () => {
     expect(seenBy('vic')).toEqual(['Edith Clarke']);
     expect(seenBy('stan')).toEqual(['Stan Ulam']);
     expect(seenBy('root')).toEqual(['Edith Clarke', 'Stan Ulam']);
   });
 
-  it('go when the provider gives none any more', () => {
+  it('are removed when the provider stops returning a name', () => {
     log.run(nameAccount, { issuer, subject: 'stan', name: null });
     expect(seenBy('root')).toEqual(['Edith Clarke']);
   });

@@ -9,8 +9,8 @@ interface Person {
 }
 
 /**
- * What the company's account calls these users. A reader learns the names of those who have a role in one of their projects;
- * system administrators those of everybody.
+ * Returns the SSO display names of these users. The reader sees only users who have a role in one of the reader's
+ * projects. System administrators see all users.
  */
 export function namesOf(state: StateView, reader: Caller, userIds: readonly string[]): readonly Person[] {
   const named = userIds.flatMap((id) => {

@@ -9,22 +9,22 @@ export const roleNames = ['admin', 'editor', 'viewer'] as const satisfies readon
 
 const rank: Readonly<Record<RoleName, number>> = { viewer: 1, editor: 2, admin: 3 };
 
-/** Whether the held role includes the needed one: each role includes all lower ones. */
-export const includesRole = (held: RoleName, needed: RoleName): boolean => rank[held] >= rank[needed];
+/** Whether `role` grants at least `required`. Each role includes all lower ones. */
+export const includesRole = (role: RoleName, required: RoleName): boolean => rank[role] >= rank[required];
 
-/** The lower of two roles; null if `most` is no role. */
+/** Returns the lower of two roles, or null if `maxRole` is not a valid role. */
 export const lesserRole = (held: RoleName, most: string): RoleName | null => {
   const limit = roleNames.find((role) => role === most);
   return limit ? (includesRole(held, limit) ? limit : held) : null;
 };
 
-/** A role in a project, and the group that gives it; null for a role of one's own. */
+/** A user's role in a project, and the group that grants it. The group is null for a directly assigned role. */
 export interface HeldRole {
   readonly role: RoleName;
   readonly group: string | null;
 }
 
-/** The highest role that the user has here. One's own comes before the same role from a group. */
+/** Returns the user's highest role in the project. A direct role takes precedence over the same role from a group. */
 export function highestRole(state: StateView, projectId: string, userId: string): HeldRole | null {
   const own = state.of(roles).get(projectId, userId);
   let highest: HeldRole | null = own ? { role: own.role, group: null } : null;
@@ -34,7 +34,7 @@ export function highestRole(state: StateView, projectId: string, userId: string)
   return highest;
 }
 
-/** The highest role that the user has here, by name or by a group. */
+/** Returns the user's highest role in the project, whether direct or through a group. */
 export const roleIn = (state: StateView, projectId: string, userId: string): RoleName | null =>
   highestRole(state, projectId, userId)?.role ?? null;
 
@@ -42,7 +42,7 @@ export function requireRole(state: StateView, projectId: string, userId: string)
   return state.of(roles).get(projectId, userId) ?? reject('role-not-found');
 }
 
-/** A role with the e-mail address of its user, as the API returns it. */
+/** A role with its user's email address, as returned by the API. */
 export type RoleView = Pick<RoleEntity, keyof RoleEntity> & { readonly email: string };
 
 export const withEmail = (role: RoleEntity, { email }: UserEntity): RoleView => ({ ...role, email });

@@ -21,7 +21,11 @@ export class RolesController {
 
   @Get()
   @Requires(projectRole('viewer'))
-  @ApiOperation({ operationId: 'listRoles', summary: 'List the members of a project', description: 'Any member.' })
+  @ApiOperation({
+    operationId: 'listRoles',
+    summary: 'List the members of a project',
+    description: 'Available to all project members.',
+  })
   @Reads(PageOf(RoleDto), { list: true, problems: ['forbidden', 'project-not-found'] })
   list(@Param('projectId') projectId: string, @Query() query: PageQuery) {
     return this.roles.list(projectId, query);
@@ -32,8 +36,8 @@ export class RolesController {
   @Created(({ projectId, userId }: RoleDto) => `/v1/projects/${projectId}/roles/${userId}`)
   @ApiOperation({
     operationId: 'grantRole',
-    summary: 'Give a user a role in a project',
-    description: 'The user is named by `userId` or by `email`. Project administrators.',
+    summary: 'Grant a project role to a user',
+    description: 'Identify the user by `userId` or `email`. Project administrators only.',
   })
   @Writes(RoleDto, { status: 201, problems: ['project-not-found', 'user-not-found', 'role-exists'] })
   grant(@Param('projectId') projectId: string, @Body() dto: GrantRoleDto, @Ctx() context: RequestContext) {
@@ -45,8 +49,8 @@ export class RolesController {
   @Tagged()
   @ApiOperation({
     operationId: 'changeRole',
-    summary: 'Change the role of a user in a project',
-    description: 'Project administrators.',
+    summary: "Change a user's project role",
+    description: 'Project administrators only.',
   })
   @Writes(RoleDto, { problems: ['project-not-found', 'role-not-found', 'version-conflict'] })
   change(
@@ -63,8 +67,8 @@ export class RolesController {
   @Executes(revokeRole)
   @ApiOperation({
     operationId: 'revokeRole',
-    summary: 'Take the role of a user in a project away',
-    description: 'It ends at once. Project administrators.',
+    summary: "Revoke a user's project role",
+    description: 'Takes effect immediately. Project administrators only.',
   })
   @Writes(null, { status: 204, problems: ['project-not-found', 'role-not-found', 'version-conflict'] })
   revoke(@Param('projectId') projectId: string, @Param('userId') userId: string, @Ctx() context: RequestContext) {

@@ -14,7 +14,7 @@ export class ChangeRoleDto {
 }
 
 export class GrantRoleDto extends ChangeRoleDto {
-  @ApiPropertyOptional({ example: userId, description: 'This or `email`.' })
+  @ApiPropertyOptional({ example: userId, description: "The user's ID. Provide either this or `email`." })
   @ValidateIf((_dto, value) => value !== undefined)
   @IsString()
   @MaxLength(200)
@@ -24,7 +24,7 @@ export class GrantRoleDto extends ChangeRoleDto {
     format: 'email',
     maxLength: 254,
     example: 'ada@example.com',
-    description: 'This or `userId`.',
+    description: "The user's email address. Provide either this or `userId`.",
   })
   @ValidateIf((_dto, value) => value !== undefined)
   @IsString()
@@ -32,7 +32,7 @@ export class GrantRoleDto extends ChangeRoleDto {
   readonly email?: string;
 }
 
-/** Where a role comes from. */
+/** A role granted through an SSO group. */
 export class RoleOfGroupDto {
   @ApiProperty({ example: 'shop-developers' })
   readonly group: string;
@@ -56,7 +56,7 @@ export class RoleDto extends StampedDto {
 
   @ApiPropertyOptional({
     type: RoleOfGroupDto,
-    description: "In lists, if a group of the company's account gives the user more than `role`.",
+    description: 'A higher role that the user has through an SSO group, if any. Returned only in lists.',
   })
   readonly higher?: RoleOfGroupDto;
 }

@@ -16,6 +16,6 @@ export const rolesFeature: Feature = {
   references: [roleOfUser],
   permissions: rolePermissions,
   subjects: { role: (state, userId) => state.of(users).get(userId)?.email },
-  tags: { Roles: 'What a user may do in a project.' },
+  tags: { Roles: 'Roles define what a user can do in a project.' },
   module: async () => (await import('./roles.module.js')).RolesModule,
 };

@@ -13,33 +13,33 @@ import type { RoleName } from './role.entity';
 import { includesRole, lesserRole, roleIn } from './role.rules';
 import { groupRoles, roles } from './roles.table';
 
-/** Requires at least this role in the project, or a system administrator. The rule is in `projects/`. */
+/** Requires at least this role in the project, or a system administrator. Implemented in `projects/`. */
 export const projectRole = (needed: RoleName): Permission => ({ rule: 'project-role', argument: needed });
 
-/** Requires the role admin in the project that is changed. The rule is in `projects/`. */
+/** Requires the admin role in the project being changed. Implemented in `projects/`. */
 export const projectItself: Permission = { rule: 'project-itself' };
 
-/**
- * Requires a system administrator. Callers without a role do not learn that the project exists. The rule is in
- * `projects/`.
- */
+/** Requires a system administrator, and hides the project's existence from non-members. Implemented in `projects/`. */
 export const systemAdminOfProject: Permission = { rule: 'project-system-admin' };
 
-/** Requires whoever deleted the project and may still do so, or a system administrator. The rule is in `projects/`. */
+/**
+ * Requires a system administrator, or the user who deleted the project if they still have that permission. Implemented
+ * in `projects/`.
+ */
 export const projectRestorer: Permission = { rule: 'project-restorer' };
 
-/** The role of the caller in the project, restricted by the token for programs, if there is one. */
+/** Returns the caller's role in the project, capped by their API token if they use one. */
 export function roleOf(state: StateView, caller: Caller, projectId: string): RoleName | null {
   const { actorId, token } = caller;
   if (actorId === null || token?.projectIds?.has(projectId) === false) return null;
-  // For a restricted token, `requireActor` hides that the user is a system administrator. So here they hold the role
-  // admin in every project, which the token may lower.
+  // With a restricted API token, `requireActor` treats a system administrator as an ordinary user. Give them the admin
+  // role in every project here, which the token may then lower.
   const isHiddenAdmin = isNarrowed(caller) && isAdministratorId(state, actorId);
   const held = isHiddenAdmin ? 'admin' : roleIn(state, projectId, actorId);
   return held && lesserRole(held, token?.role ?? held);
 }
 
-/** The ids of the projects that the caller sees, in order, from the first one after `after`; null for all projects. */
+/** Returns the sorted IDs of the projects that the caller can see, starting after `after`. Null means all projects. */
 export function visibleProjectIds(state: StateView, caller: Caller, after?: string): Iterable<string> | null {
   const { id } = requireActor(state, caller);
   const chosen = caller.token?.projectIds ?? null;
@@ -47,7 +47,7 @@ export function visibleProjectIds(state: StateView, caller: Caller, after?: stri
   return [...chosen].filter((one) => one > (after ?? '') && roleOf(state, caller, one) !== null).sort();
 }
 
-/** Those where the user has a role by name or by a group, in the order of their ids. */
+/** Yields the IDs of the projects in which the user has a direct or group role, in order. */
 export function* projectsWithRole(state: StateView, userId: string, after?: string): Generator<string> {
   const byGroups = new Set<string>();
   for (const { group } of state.of(userGroups).list('byUser', [userId]))
@@ -59,10 +59,7 @@ export function* projectsWithRole(state: StateView, userId: string, after?: stri
   else yield* [...new Set([...byGroups, ...Array.from(own, ({ projectId }) => projectId)])].sort();
 }
 
-/**
- * Returns the actor if they are a member of the project or a system administrator. For anybody else the project does not
- * exist.
- */
+/** Returns the actor if they are a project member or a system administrator. Anyone else gets `project-not-found`. */
 export function requireMember(
   state: StateView,
   caller: Caller,
@@ -83,7 +80,7 @@ export function requireProjectRole(state: StateView, caller: Caller, projectId: 
 export const rolePermissions: readonly PermissionRule[] = [
   {
     rule: auditReader.rule,
-    // The project may be deleted; system administrators can still read its audit records.
+    // The project may have been deleted. System administrators can still read its audit records.
     check: (state, caller, { projectId }) => {
       if (typeof projectId === 'string') return requireProjectRole(state, caller, projectId, 'admin');
       if (!requireActor(state, caller).isAdmin)

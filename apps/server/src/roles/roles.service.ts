@@ -39,7 +39,7 @@ export class RolesService {
   }
 
   async grant(projectId: string, dto: GrantRoleDto, context: RequestContext): Promise<RoleView> {
-    // A repeated request gets its first outcome, even if the address belongs to another user now.
+    // A retried request gets its original result, even if the address now belongs to another user.
     const userId = this.consensus.keptOutcome(context) ? '' : this.#userIdOf(dto);
     return (await this.consensus.execute(grantRole, { projectId, userId, role: dto.role }, context)).result;
   }
@@ -76,6 +76,6 @@ export class RolesService {
     }
     if (userId !== undefined) return userId;
     const user = this.consensus.state.of(users).find('email', normalizeEmail(email ?? ''));
-    return user?.id ?? reject('user-not-found', 'No user has this e-mail.');
+    return user?.id ?? reject('user-not-found', 'No user has this email address.');
   }
 }

@@ -17,12 +17,12 @@ const revoke = { projectId: 'shop', userId: 'vic', ifMatch: null };
 const asAdam = { actor: 'adam' };
 
 describe('roles', () => {
-  it('include the lesser ones', () => {
+  it('include all lower roles', () => {
     const included = roleNames.map((held) => roleNames.filter((needed) => includesRole(held, needed)));
     expect(included).toEqual([['admin', 'editor', 'viewer'], ['editor', 'viewer'], ['viewer']]);
   });
 
-  it('are granted, with the stamp and the e-mail of their user', () => {
+  it("are granted with the creator recorded, and returned with the user's email address", () => {
     const machine = aMachineWithMembers();
     const { outcome, events } = machine.append(grantRole, grant, asAdam);
     const row = { projectId: 'shop', userId: 'stan', role: 'viewer', createdBy: 'adam', modIndex: machine.index };
@@ -31,14 +31,14 @@ describe('roles', () => {
     expect(events).toMatchObject([{ type: 'role.granted', payload: { role: row } }]);
   });
 
-  it('are granted once, to users there are, in projects there are', () => {
+  it('can be granted only once, and only for existing users and projects', () => {
     const machine = aMachineWithMembers();
     expect(machine.refused(grantRole, { ...grant, userId: 'vic' }, asAdam)).toBe('role-exists');
     expect(machine.refused(grantRole, { ...grant, userId: 'nobody' }, asAdam)).toBe('user-not-found');
     expect(machine.refused(grantRole, { ...grant, projectId: 'nothing' }, asRoot)).toBe('project-not-found');
   });
 
-  it('are changed and keep who made them', () => {
+  it('keep their creator when changed', () => {
     const machine = aMachineWithMembers();
     expect(machine.run(changeRole, change, asAdam)).toMatchObject({
       role: 'editor',
@@ -50,7 +50,7 @@ describe('roles', () => {
     expect(machine.refused(changeRole, { ...change, ifMatch: 1 }, asAdam)).toBe('version-conflict');
   });
 
-  it('are revoked, and whoever lost one sees the project no more', () => {
+  it('no longer give access to the project once revoked', () => {
     const machine = aMachineWithMembers();
     machine.run(revokeRole, { ...revoke, userId: 'adam' }, asAdam);
     expect(machine.refused(revokeRole, revoke, asAdam)).toBe('project-not-found');
@@ -58,14 +58,14 @@ describe('roles', () => {
     expect(machine.refused(revokeRole, { ...revoke, ifMatch: 1 }, asRoot)).toBe('version-conflict');
   });
 
-  it.each(['edith', 'vic'])('are not for %s to give, change or take', (actor) => {
+  it.each(['edith', 'vic'])('cannot be granted, changed or revoked by %s', (actor) => {
     const machine = aMachineWithMembers();
     expect(machine.refused(grantRole, grant, { actor })).toBe('forbidden');
     expect(machine.refused(changeRole, change, { actor })).toBe('forbidden');
     expect(machine.refused(revokeRole, revoke, { actor })).toBe('forbidden');
   });
 
-  it('go with their user and with their project', () => {
+  it('are deleted with their user or project', () => {
     const machine = aMachineWithMembers();
     machine.run(deleteUser, { userId: 'vic', ifMatch: null }, asRoot);
     expect(Array.from(machine.state.of(roles).all(), ({ userId }) => userId)).toEqual(['adam', 'edith']);
@@ -74,7 +74,7 @@ describe('roles', () => {
   });
 });
 
-describe('the permissions of projects', () => {
+describe('project permissions', () => {
   const machine = aMachineWithMembers();
   aProject(machine, 'other');
   const judge = (permission: Permission, actorId: string | null, subject: PermissionSubject): string => {
@@ -94,29 +94,32 @@ describe('the permissions of projects', () => {
     ['editor', projectRole('editor'), [yes, yes, yes, no, hidden, nobody, nobody]],
     ['admin', projectRole('admin'), [yes, yes, no, no, hidden, nobody, nobody]],
     ['system administrator', systemAdminOfProject, [yes, no, no, no, hidden, nobody, nobody]],
-    ['reader of the audit records', auditReader, [yes, yes, no, no, hidden, nobody, nobody]],
-  ])('%s: root, admin, editor, viewer, stranger, deleted user, nobody', (_name, permission, expected) => {
-    expect(actors.map((actor) => judge(permission, actor, { projectId: 'shop' }))).toEqual(expected);
-  });
+    ['audit log reader', auditReader, [yes, yes, no, no, hidden, nobody, nobody]],
+  ])(
+    'checks %s for a system admin, admin, editor, viewer, non-member, deleted user and anonymous caller',
+    (_name, permission, expected) => {
+      expect(actors.map((actor) => judge(permission, actor, { projectId: 'shop' }))).toEqual(expected);
+    },
+  );
 
-  it('in another project are those of a stranger', () => {
+  it('do not carry over to another project', () => {
     for (const role of roleNames) expect(judge(projectRole(role), 'adam', { projectId: 'other' })).toBe(hidden);
   });
 
-  it('hide a missing project from everyone alike, and tell nobody without a login', () => {
+  it('return project-not-found for a missing project to every authenticated caller', () => {
     expect(actors.map((actor) => judge(projectRole('viewer'), actor, { projectId: 'nothing' }))).toEqual(
       actors.map((actor) => (actor === null || actor === 'deleted' ? nobody : hidden)),
     );
   });
 
-  it('name the role that is needed', () => {
+  it('name the required role in the error', () => {
     const { registry } = machine.machine;
     const vic = { actorId: 'vic' };
     const check = () => registry.checkPermission(machine.state, projectRole('editor'), vic, { projectId: 'shop' });
     expect(check).toThrow('This needs the role editor in the project.');
   });
 
-  it('let only system administrators read all audit records, and those of a deleted project', () => {
+  it('let only system administrators read the whole audit log, or that of a deleted project', () => {
     expect(actors.map((actor) => judge(auditReader, actor, {}))).toEqual([yes, no, no, no, no, nobody, nobody]);
     expect(judge(auditReader, 'root', { projectId: 'deleted' })).toBe(yes);
     expect(judge(auditReader, 'adam', { projectId: 'deleted' })).toBe(hidden);

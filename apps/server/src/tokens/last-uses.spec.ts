@@ -27,11 +27,11 @@ function aNode() {
   return { machine, consensus, uses, warn, days, use: (tokenId: string) => use(tokenId) };
 }
 
-describe('the last use of tokens', () => {
+describe('TokenUsageRecorder', () => {
   beforeEach(() => jest.useFakeTimers({ now: noon, doNotFake: ['nextTick', 'setImmediate', 'queueMicrotask'] }));
   afterEach(() => jest.useRealTimers());
 
-  it('costs one entry a day for those that are used within a second', async () => {
+  it('batches tokens used within a second, and records each once a day', async () => {
     const { machine, days, use } = aNode();
     const { index } = machine;
     for (const tokenId of ['a', 'b', 'a', 'gone']) use(tokenId);
@@ -46,7 +46,7 @@ describe('the last use of tokens', () => {
     expect([machine.index, days()]).toEqual([index + 2, ['2026-06-02', '2026-06-01']]);
   });
 
-  it('is noted too when it comes while others are noted', async () => {
+  it('records a use that arrives while a batch is being written', async () => {
     const { consensus, days, use } = aNode();
     const execute = consensus.executeAsSystem.bind(consensus);
     jest.spyOn(consensus, 'executeAsSystem').mockImplementationOnce((...given) => {
@@ -58,7 +58,7 @@ describe('the last use of tokens', () => {
     expect(days()).toEqual(['2026-06-01', '2026-06-01']);
   });
 
-  it('is noted with a later use when there is no leader now, and not after the node has stopped', async () => {
+  it('retries on the next use if there is no leader, and records nothing after shutdown', async () => {
     const { machine, consensus, uses, warn, days, use } = aNode();
     const execute = jest.spyOn(consensus, 'executeAsSystem').mockRejectedValueOnce(new Rejected('no-leader'));
     use('a');

@@ -6,11 +6,11 @@ import { ConsensusService } from '../consensus/consensus.service';
 import { dayOf, noteTokenUse } from './commands/note-token-use.command';
 import { tokens } from './tokens.table';
 
-/** Tokens that are first used in the same second share an entry of the log. */
+/** Tokens first used within the same second share one log entry. */
 const gatherMs = 1_000;
 const mostAtOnce = 1_000;
 
-/** Records once a day that a token is used. If that fails, a later use does it. */
+/** Records each API token's last-used date, at most once a day. If that fails, the token's next use retries. */
 @Injectable()
 export class LastUses implements OnModuleInit, OnModuleDestroy {
   readonly #used = new Set<string>();
@@ -49,10 +49,10 @@ export class LastUses implements OnModuleInit, OnModuleDestroy {
     try {
       await this.consensus.executeAsSystem(noteTokenUse, { tokenIds });
     } catch (error) {
-      this.logger.warn({ err: error, tokens: tokenIds.length }, 'the use of tokens could not be noted');
+      this.logger.warn({ err: error, tokens: tokenIds.length }, 'could not record API token usage');
     }
     for (const tokenId of tokenIds) this.#used.delete(tokenId);
-    // Other tokens may have been used meanwhile.
+    // Other tokens may have been used in the meantime.
     this.#timer = this.#used.size > 0 && !this.#isOver ? this.#noteSoon() : undefined;
   }
 }

@@ -6,9 +6,9 @@ import { requireNotSuspended } from '../users/suspension.rules';
 import type { TokenEntity } from './token.entity';
 import { tokens } from './tokens.table';
 
-/** The most tokens of a user, including those that expired recently. */
+/** The maximum number of tokens per user, including recently expired ones. */
 export const mostTokens = 100;
-/** How long an expired token stays in the list, and a program that still uses it gets a specific error. */
+/** How long an expired token stays listed. Until then, a client that still uses it gets a specific error. */
 export const rememberedMs = 30 * 24 * 3_600_000;
 
 /** A token without its hash, safe to show, store and publish. */
@@ -16,7 +16,7 @@ export type TokenView = Omit<TokenEntity, 'hash' | 'modIndex'>;
 
 export const viewOfToken = ({ hash: _secret, modIndex: _modIndex, ...token }: TokenEntity): TokenView => token;
 
-/** Rejects a token of another user like a missing one, so that ids reveal nothing. */
+/** Treats another user's token as missing, so that IDs reveal nothing. */
 export function requireToken(state: StateView, userId: string, tokenId: string): TokenEntity {
   const token = state.of(tokens).get(tokenId);
   return token?.userId === userId ? token : reject('token-not-found');
@@ -24,7 +24,7 @@ export function requireToken(state: StateView, userId: string, tokenId: string):
 
 const soonMs = 7 * 24 * 3_600_000;
 
-/** For alerts before a program stops working. */
+/** Counts tokens by expiry status, so that operators can alert before automation breaks. */
 export function countTokens(
   state: StateView,
   nowMs: number,

@@ -12,7 +12,7 @@ import { revokeToken } from './commands/revoke-token.command';
 import { CreatedTokenDto, CreateTokenDto, TokenDto } from './tokens.dto';
 import { TokensService } from './tokens.service';
 
-@ApiTags('Tokens for programs')
+@ApiTags('API tokens')
 @ApiBearerAuth()
 @Controller('v1/users/:userId/tokens')
 export class TokensController {
@@ -22,9 +22,10 @@ export class TokensController {
   @Requires(selfOrSystemAdmin)
   @ApiOperation({
     operationId: 'listTokens',
-    summary: 'List the tokens of a user',
+    summary: "List a user's API tokens",
     description:
-      'Never the tokens themselves. Expired ones for 30 days more. The user concerned or a system administrator.',
+      'Returns metadata only, never the token values. Expired tokens stay listed for 30 days. Available to the ' +
+      'token owner and system administrators.',
   })
   @Reads(PageOf(TokenDto), { list: true, problems: ['forbidden', 'user-not-found', 'cluster-upgrading'] })
   list(@Param('userId') userId: string, @Query() query: PageQuery) {
@@ -37,9 +38,11 @@ export class TokensController {
   @Header('Cache-Control', 'no-store')
   @ApiOperation({
     operationId: 'createToken',
-    summary: 'Make a token for a program',
+    summary: 'Create an API token',
     description:
-      'With it a program reads and changes configs, schemas, environments and changesets, at most as you may. Send it as `Authorization: Bearer cgt_...`. The answer shows it, this once. The user concerned only.',
+      'An API token lets automation read and change configs, schemas, environments and changesets, with at most ' +
+      'your own permissions. Send it as `Authorization: Bearer cgt_...`. The token is returned only once. You ' +
+      'can create tokens only for yourself.',
   })
   @Writes(CreatedTokenDto, {
     status: 201,
@@ -54,8 +57,8 @@ export class TokensController {
   @Executes(revokeToken)
   @ApiOperation({
     operationId: 'revokeToken',
-    summary: 'Revoke a token',
-    description: 'At once, everywhere. The user concerned or a system administrator.',
+    summary: 'Revoke an API token',
+    description: 'Takes effect immediately on all nodes. Available to the token owner and system administrators.',
   })
   @Writes(null, { status: 204, problems: ['token-not-found', 'cluster-upgrading'] })
   revoke(@Param('userId') userId: string, @Param('tokenId') tokenId: string, @Ctx() context: RequestContext) {

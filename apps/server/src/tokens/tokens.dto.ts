@@ -6,7 +6,7 @@ import { roleNames } from '../roles/role.rules';
 
 export const usualDays = 90;
 const mostDays = 365;
-const mustBeDays = { message: `expiresInDays must be a whole number from 1 to ${mostDays}` };
+const mustBeDays = { message: `expiresInDays must be an integer from 1 to ${mostDays}` };
 
 const projectId = { example: '7f8a1f0e-8a52-4a6c-9d55-0d7c7c0f1a22' };
 
@@ -14,7 +14,7 @@ export class CreateTokenDto {
   @ApiProperty({
     ...nameSchema,
     example: 'deploy from CI',
-    description: 'Shown in the audit trail. No other token of yours that is good has it.',
+    description: 'Shown in the audit log. Must be unique among your unexpired tokens.',
   })
   @IsName()
   readonly name: string;
@@ -28,7 +28,7 @@ export class CreateTokenDto {
 
   @ApiPropertyOptional({
     ...projectId,
-    description: 'Only this project, with its environments. Without it all of yours.',
+    description: 'Restricts the token to this project and its environments. Defaults to all your projects.',
   })
   @ValidateIf((_dto, value) => value !== undefined)
   @IsString()
@@ -39,7 +39,7 @@ export class CreateTokenDto {
     enum: roleNames,
     enumName: 'RoleName',
     example: 'editor',
-    description: 'At most this role, wherever yours is higher. Without it your own.',
+    description: 'The highest role that the token can use, even where yours is higher. Defaults to your own roles.',
   })
   @ValidateIf((_dto, value) => value !== undefined)
   @IsIn(roleNames, { message: `role must be one of ${roleNames.join(', ')}` })
@@ -56,7 +56,12 @@ export class TokenDto {
   @ApiProperty({ example: 'deploy from CI' })
   readonly name: string;
 
-  @ApiProperty({ type: String, nullable: true, ...projectId, description: 'Null for all projects of its user.' })
+  @ApiProperty({
+    type: String,
+    nullable: true,
+    ...projectId,
+    description: "The project that the token is restricted to. Null if it can access all of its owner's projects.",
+  })
   readonly projectId: string | null;
 
   @ApiProperty({
@@ -64,7 +69,7 @@ export class TokenDto {
     enum: [...roleNames, null],
     nullable: true,
     example: 'editor',
-    description: 'Null for the roles of its user.',
+    description: "The highest role that the token can use. Null if it has its owner's roles.",
   })
   readonly role: string | null;
 
@@ -76,7 +81,7 @@ export class TokenDto {
     format: 'date',
     nullable: true,
     example: '2026-01-31',
-    description: 'The last day in UTC on which a program used it; null if none did.',
+    description: 'The UTC date on which the token was last used. Null if it has never been used.',
   })
   readonly lastUsedOn: string | null;
 
@@ -88,7 +93,8 @@ export class CreatedTokenDto extends TokenDto {
   @ApiPropertyOptional({
     pattern: '^cgt_[A-Za-z0-9_-]{43}$',
     example: 'cgt_q1w2e3r4t5y6u7i8o9p0aQbWFueSByYW5kb20gY2hhc',
-    description: 'Shown this once; a repeated request with the same Idempotency-Key does not show it again.',
+    description:
+      'The token value. It is returned only once, and is omitted if the request is retried with the same Idempotency-Key.',
   })
   readonly token?: string;
 }

@@ -11,6 +11,6 @@ export const tokensFeature: Feature = {
   references: [tokenOfUser, tokenOfProject],
   tokens: tokenDirectory,
   subjects: { token: (state, tokenId) => state.of(tokens).get(tokenId)?.name },
-  tags: { 'Tokens for programs': 'What a program sends instead of a login.' },
+  tags: { 'API tokens': 'API tokens let automation act on behalf of a user without logging in.' },
   module: async () => (await import('./tokens.module.js')).TokensModule,
 };

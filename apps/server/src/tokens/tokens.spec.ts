@@ -35,7 +35,7 @@ const change = (projectId: string) => ({
   ...{ expectedVersion: null, ifMatch: null },
 });
 
-/** With the project `other`, of which only root knows, and the config `app` in both. */
+/** Adds the project `other`, which only root can access, and the config `app` in both projects. */
 function aMachine(): MachineWithLog {
   const features = [tokensFeature, schemasFeature, configsFeature, changesetsFeature, environmentsFeature];
   const machine = aMachineWithMembers(...features);
@@ -45,7 +45,7 @@ function aMachine(): MachineWithLog {
   return machine;
 }
 
-/** A token of the user, and what its program then comes to with a command. */
+/** Creates an API token for the user. `attempt` runs a command with it and returns the outcome. */
 function aProgram(machine: MachineWithLog, userId: string, limits: Partial<CreateToken> = {}) {
   const tokenId = `token-${machine.index}`;
   const token = { tokenId, tokenHash: `hash of ${tokenId}`, projectId: null, role: null, ttlMs: hourMs };
@@ -57,8 +57,8 @@ function aProgram(machine: MachineWithLog, userId: string, limits: Partial<Creat
   return { tokenId, comesTo: comesTo as (command: object, payload: object, at?: number) => string };
 }
 
-describe('a program with a token', () => {
-  it('may do what its user may at that moment, and no more', () => {
+describe('a command sent with an API token', () => {
+  it("has exactly its owner's current permissions", () => {
     const machine = aMachine();
     const { comesTo } = aProgram(machine, 'edith');
     expect(comesTo(updateConfig, change('shop'))).toBe('applied');
@@ -68,7 +68,7 @@ describe('a program with a token', () => {
     expect(comesTo(updateConfig, change('shop'))).toBe('project-not-found');
   });
 
-  it('sees one project with its environments, when its token is for that', () => {
+  it('is limited to one project and its environments if the token is restricted', () => {
     const machine = aMachine();
     const environment = { environmentId: 'live', name: 'live', description: null, apiKeyHash: 'x', apiKeyHint: 'x' };
     const { comesTo } = aProgram(machine, 'root', { projectId: 'shop' });
@@ -76,7 +76,7 @@ describe('a program with a token', () => {
     expect(comesTo(createConfig, config('live'))).toBe('applied');
     expect(comesTo(updateConfig, change('other'))).toBe('project-not-found');
     expect(comesTo(createEnvironment, { ...environment, projectId: 'other' })).toBe('project-not-found');
-    // Schemas belong to all projects.
+    // Schemas are shared by all projects.
     expect(comesTo(createSchema, { ...schema, schemaId: 's', name: 's', references: [], closure: [] })).toBe(
       'forbidden',
     );
@@ -85,7 +85,7 @@ describe('a program with a token', () => {
     expect(ofEnvironment.comesTo(updateConfig, change('shop'))).toBe('project-not-found');
   });
 
-  it('has the role of its token wherever that of its user is higher', () => {
+  it("is capped at the token's role where the owner's role is higher", () => {
     const machine = aMachine();
     machine.run(grantRole, { projectId: 'other', userId: 'adam', role: 'viewer' }, asRoot);
     for (const userId of ['root', 'adam']) {
@@ -96,7 +96,7 @@ describe('a program with a token', () => {
     }
   });
 
-  it('is judged for every item of a changeset, and for what it was made of', () => {
+  it('is authorized for every item of a changeset, and for every project it read from', () => {
     const machine = aMachine();
     const { comesTo } = aProgram(machine, 'root', { projectId: 'shop' });
     const items = (...projectIds: readonly string[]) =>
@@ -107,7 +107,7 @@ describe('a program with a token', () => {
     expect(comesTo(applyChangeset, { ...about, items: items('shop') })).toBe('applied');
   });
 
-  it('changes no users, roles, tokens and projects, whoever its user is', () => {
+  it('cannot change users, roles, tokens or projects, even for a system administrator', () => {
     const machine = aMachine();
     const { tokenId, comesTo } = aProgram(machine, 'root');
     const user = { userId: 'eve', email: 'eve@example.com', name: null, passwordHash: 'x', isAdmin: true };
@@ -120,7 +120,7 @@ describe('a program with a token', () => {
     expect(comesTo(deleteProject, { projectId: 'other', ifMatch })).toBe('forbidden');
   });
 
-  it('is refused from the moment the token expires, by the time of the entry, and when it is revoked', () => {
+  it("is rejected once the token has expired at the entry's timestamp, or has been revoked", () => {
     const machine = aMachine();
     const { tokenId, comesTo } = aProgram(machine, 'edith');
     const payload = change('shop');
@@ -130,7 +130,7 @@ describe('a program with a token', () => {
     expect(comesTo(updateConfig, payload)).toBe('unauthenticated');
   });
 
-  it('is named by the audit trail, with its user', () => {
+  it("records the token's name and owner in the audit log", () => {
     const machine = aMachine();
     const { tokenId } = aProgram(machine, 'edith', { name: 'deploy "now"' });
     const recordOf = (options: object) => {
@@ -147,14 +147,14 @@ describe('a program with a token', () => {
   });
 });
 
-describe('a token', () => {
+describe('an API token', () => {
   const token = { userId: 'edith', name: 'ci', projectId: null, role: null, ttlMs: hourMs };
   const asEdith = { actor: 'edith', at: noon };
   const make = (machine: MachineWithLog, tokenId: string, more: Partial<CreateToken> = {}, options: object = asEdith) =>
     machine.attempt(createToken, { ...token, tokenId, tokenHash: `hash of ${tokenId}`, ...more }, options);
   const codeOf = (outcome: ReturnType<typeof make>) => (outcome.status === 'rejected' ? outcome.code : 'applied');
 
-  it('is made by its user alone, and its hash is in no result and no record', () => {
+  it('can be created only by its owner, and its hash is not returned', () => {
     const machine = aMachine();
     expect(codeOf(make(machine, 'a', {}, { actor: 'root', at: noon }))).toBe('forbidden');
     expect(codeOf(make(machine, 'a', { projectId: 'other' }))).toBe('project-not-found');
@@ -169,7 +169,7 @@ describe('a token', () => {
     expect(tokenDirectory.idOf(machine.state, 'hash of b')).toBeUndefined();
   });
 
-  it('has a name of its own, which is free when it has expired', () => {
+  it('has a unique name, which can be reused after it expires', () => {
     const machine = aMachine();
     make(machine, 'a');
     expect(codeOf(make(machine, 'b'))).toBe('name-taken');
@@ -178,7 +178,7 @@ describe('a token', () => {
     expect([...machine.state.of(tokens).all()].map(({ id }) => id)).toEqual(['b', 'of somebody else']);
   });
 
-  it(`is one of ${mostTokens} of its user at most, and forgotten a while after its end`, () => {
+  it(`counts toward a limit of ${mostTokens} per user until it is pruned after expiry`, () => {
     const machine = aMachine();
     for (let n = 0; n < mostTokens; n++) make(machine, `t${n}`, { name: `t${n}` });
     expect(codeOf(make(machine, 'more'))).toBe('too-many-tokens');
@@ -188,7 +188,7 @@ describe('a token', () => {
     expect(machine.state.of(tokens).size).toBe(1);
   });
 
-  it('is counted by how long it is good', () => {
+  it('is counted as good, expiring or expired', () => {
     const machine = aMachine();
     const dayMs = 24 * hourMs;
     for (const [n, days] of [1, 7, 8, 90].entries()) make(machine, `t${n}`, { name: `t${n}`, ttlMs: days * dayMs });
@@ -196,7 +196,7 @@ describe('a token', () => {
     expect(countTokens(machine.state, noon + 7 * dayMs)).toEqual({ good: 1, expiring: 1, expired: 2 });
   });
 
-  it('is revoked by its user or a system administrator', () => {
+  it('can be revoked by its owner or a system administrator', () => {
     const machine = aMachine();
     for (const tokenId of ['a', 'b']) make(machine, tokenId, { name: tokenId });
     const revoke = (tokenId: string, actor: string, userId = 'edith') =>
@@ -208,7 +208,7 @@ describe('a token', () => {
     ]);
   });
 
-  it('outlives the password of its user, but neither the user nor its project', () => {
+  it('survives a password change, but is deleted with its owner or project', () => {
     const machine = aMachine();
     make(machine, 'a', { projectId: 'shop' });
     make(machine, 'b', { name: 'b' });
@@ -220,7 +220,7 @@ describe('a token', () => {
     expect(machine.state.of(tokens).size).toBe(0);
   });
 
-  it('tells the last day on which it was used, without an audit record', () => {
+  it('records its last-used date without an audit record', () => {
     const machine = aMachine();
     make(machine, 'a');
     const lateMs = Date.UTC(2026, 5, 2, 23, 59);

@@ -20,13 +20,13 @@ export const accountOfUser: ReferenceDefinition<AccountEntity, UserEntity> = {
   onDelete: 'cascade',
 };
 
-/** Whether the user signs in with the company's account, and so may know no password. */
+/** Whether the user signs in with SSO, and so may not have a password. */
 export function hasAccount(state: StateView, userId: string): boolean {
   for (const _account of state.of(accounts).list('byUser', [userId])) return true;
   return false;
 }
 
-/** What the provider calls the user: unlike the name of the user, nobody can choose it here. */
+/** Returns the user's name from the identity provider. Unlike `user.name`, it cannot be edited here. */
 export function accountNameOf(state: StateView, userId: string): string | undefined {
   for (const { name } of state.of(accounts).list('byUser', [userId])) if (name) return name;
   return undefined;

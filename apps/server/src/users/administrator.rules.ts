@@ -4,8 +4,8 @@ import { userGroups } from './user-groups.table';
 import { users } from './users.table';
 
 /**
- * A system administrator by name, or by a group of the company's account. A group only adds: whoever is the last one by name stays
- * one, whatever the provider says.
+ * Whether the user is a system administrator, either directly or through an SSO group. Groups can only grant the right,
+ * so the last directly appointed administrator keeps it regardless of the identity provider.
  */
 export function isAdministrator(state: StateView, user: Pick<UserEntity, 'id' | 'isAdmin'> | undefined): boolean {
   if (!user || user.isAdmin) return user !== undefined;

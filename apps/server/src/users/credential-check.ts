@@ -14,15 +14,16 @@ const windowSeconds = 15 * 60;
 const failuresOfPair = 10;
 const failuresOfNetwork = 100;
 /**
- * Per clock hour, so at most twice as many in any hour (version 4 of the OWASP ASVS allowed 100). Higher than
- * `failuresOfPair`, so that guessing from one network does not lock the owner out.
+ * Counted per clock hour, so any 60 minutes allow at most twice as many (OWASP ASVS 4 allows 100). Higher than
+ * `maxFailuresPerPair`, so that guessing from one network does not lock the owner out.
  */
 const failuresOfAccount = 50;
 const accountWindowSeconds = 60 * 60;
 
 /**
- * E-mail and password, checked against guessing: failures are limited for each account (known or not) from each
- * network, for each network, and for each account from everywhere; an unknown e-mail takes as long as a wrong password.
+ * Verifies an email address and password, with brute-force protection. Failures are limited per account and network
+ * pair, per network, and per account, whether or not the account exists. An unknown address takes as long as a wrong
+ * password.
  */
 @Injectable()
 export class CredentialCheck {
@@ -45,7 +46,7 @@ export class CredentialCheck {
     });
   }
 
-  /** The user with this e-mail and password. Rejects `invalid-credentials`, `rate-limited` or `overloaded`. */
+  /** Returns the user with these credentials. Rejects with `invalid-credentials`, `rate-limited` or `overloaded`. */
   async check(
     email: string,
     password: string,
@@ -54,21 +55,24 @@ export class CredentialCheck {
     const account = normalizeEmail(email);
     const network = networkOf(address);
     const guessed = this.#accountWithPassword(account);
-    // Blocked callers do not take places in the queue.
+    // Reject locked-out callers before they take a slot in the queue.
     await this.#pairs.refuseExhausted(pairOf(guessed, network));
     await this.#networks.refuseExhausted(network);
     await this.#accounts.refuseExhausted(guessed);
     return this.passwords.checkInTurn(() => this.#attempt(account, password, network), deadline);
   }
 
-  /** The key for counting failures. A new password starts a new count: whoever forgot the old one has failed often. */
+  /**
+   * Returns the key for counting failures. It includes the password hash, so that a reset clears the failures of a user
+   * who forgot their password.
+   */
   #accountWithPassword(account: string): string {
     return `${account} ${this.consensus.state.of(users).find('email', account)?.passwordHash ?? ''}`;
   }
 
   async #attempt(account: string, password: string, network: string): Promise<UserEntity> {
     const guessed = this.#accountWithPassword(account);
-    // Counted before the result is known, so that concurrent attempts cannot exceed the limit.
+    // Count the attempt before the result is known, so that concurrent attempts cannot exceed the limit.
     await this.#pairs.count(pairOf(guessed, network));
     await this.#networks.count(network);
     await this.#accounts.count(guessed);
@@ -77,7 +81,7 @@ export class CredentialCheck {
       return reject('invalid-credentials');
     await this.#pairs.clear(pairOf(guessed, network));
     await this.#networks.forgive(network);
-    // Not cleared: otherwise each login of the owner would reset the count for an attacker elsewhere.
+    // Do not clear this counter, or each login by the owner would reset it for an attacker elsewhere.
     await this.#accounts.forgive(guessed);
     return user;
   }

@@ -23,7 +23,7 @@ const session = (familyId: string) => ({
   ...{ familyId, userId: 'adam', tokenHash: familyId, checkedPasswordHash: 'adam-hash', ttlMs: 60_000 },
 });
 
-/** `adam` is an administrator of `shop`, is logged in, and has two tokens. */
+/** `adam` is an administrator of `shop`, with a session and two API tokens. */
 function aMachineWithAdam(): MachineWithLog {
   const machine = aMachineWithMembers(tokensFeature);
   machine.run(beginSession, session('before'));
@@ -39,11 +39,11 @@ function aMachineWithAdam(): MachineWithLog {
   return machine;
 }
 
-/** With the hidden ones. */
+/** Includes soft-deleted rows. */
 const rowsOf = ({ state }: MachineWithLog, name: string) => [...state.table(name).rows()];
 
 describe('a deleted user', () => {
-  it('is nobody at once, and comes back with password and roles, but with no login and no token', () => {
+  it('loses access immediately, and is restored with password and roles but no sessions or tokens', () => {
     const machine = aMachineWithAdam();
     const { state } = machine;
     const [before, role] = [state.of(users).get('adam'), state.of(roles).get('shop', 'adam')];
@@ -66,7 +66,7 @@ describe('a deleted user', () => {
     expect([...state.of(deletions).all()]).toEqual([]);
   });
 
-  it('has no token in a project that was deleted before either', () => {
+  it('does not regain a token for a project that was deleted earlier', () => {
     const machine = aMachineWithAdam();
     machine.run(deleteProject, { projectId: 'shop', ifMatch: null }, asRoot);
     machine.run(deleteUser, gone('adam'), asRoot);
@@ -76,7 +76,7 @@ describe('a deleted user', () => {
     expect(machine.state.of(roles).get('shop', 'adam')).toBeDefined();
   });
 
-  it('leaves the address to others, and then needs another one', () => {
+  it('frees the email address, and needs a new one if it is taken', () => {
     const machine = aMachineWithAdam();
     machine.run(deleteUser, gone('adam'), asRoot);
     const next = { userId: 'next', email: 'adam@example.com', name: null, passwordHash: '-', isAdmin: false };
@@ -88,7 +88,7 @@ describe('a deleted user', () => {
     expect(machine.refused(restoreUser, adam, asRoot)).toBe('user-not-found');
   });
 
-  it('is no administrator meanwhile: the last one who is there stays', () => {
+  it('does not count as an administrator in the last-admin check', () => {
     const machine = aMachineWithAdam();
     machine.run(updateUser, { ...gone('adam'), isAdmin: true }, asRoot);
     machine.run(deleteUser, gone('adam'), asRoot);
@@ -98,7 +98,7 @@ describe('a deleted user', () => {
     machine.run(deleteUser, gone('root'), asRoot);
   });
 
-  it('is removed after a day, and nothing but the id is left', () => {
+  it('is purged after a day, leaving only the ID', () => {
     const machine = aMachineWithAdam();
     machine.run(deleteUser, gone('adam'), asRoot);
     expect(machine.refused(removeUser, adam)).toBe('user-not-found');
@@ -112,7 +112,7 @@ describe('a deleted user', () => {
     expect(JSON.stringify(records)).not.toContain('adam@');
   });
 
-  it('is deleted for good as long as a member does not know how to bring anybody back', () => {
+  it('is deleted permanently while a node does not support restoring users', () => {
     expect(proposable(deleteUser, gone('adam'), 2)).toMatchObject({ type: 'user.delete', version: 1 });
   });
 });

@@ -21,34 +21,34 @@ describe('ADMIN_PASSWORD with AUTH_RULES=strict', () => {
     firstAdminOf({} as ConsensusService, { adminPassword, authRules } as Environment).onModuleInit();
 
   it.each(['too short', 'qwertyuiop123', 'Password 2026!'])(
-    'refuses the start with %j, without telling it',
+    'fails startup for %j, without echoing the password',
     async (password) => {
       const refusal = await starting(password).catch((error: Error) => error.message);
-      expect(refusal).toMatch(/^ADMIN_PASSWORD: got what .*; it takes with AUTH_RULES=strict 12 to 128 characters/);
+      expect(refusal).toMatch(/^ADMIN_PASSWORD: got a password that .*; (it takes|expected) 12 to 128 characters/);
       expect(refusal).not.toContain(password);
       await starting(password, 'standard');
     },
   );
 
-  it('generates none', async () => {
+  it('is required and not generated', async () => {
     const environment = { adminPassword: null, authRules: 'strict', dataDir: '/nowhere' } as Environment;
     const { service } = new ProposingNode();
     await expect(firstAdminOf(service, environment).perform()).rejects.toThrow(
-      /^ADMIN_PASSWORD: got no value; it takes/,
+      /^ADMIN_PASSWORD: got no value; (it takes|expected)/,
     );
   });
 
-  it('takes a long one', () => starting('nine purple lanterns'));
+  it('accepts a long password', () => starting('nine purple lanterns'));
 });
 
-describe('a node whose secrets were emptied', () => {
+describe('a node with empty or truncated secret files', () => {
   const dataDir = mkdtempSync(join(tmpdir(), 'first-admin-'));
   afterAll(() => rmSync(dataDir, { recursive: true }));
 
   const aFirstAdmin = (adminPassword: string | null) =>
     firstAdminOf({} as ConsensusService, { dataDir, adminPassword } as Environment);
 
-  it('is not made, and the file is named', () => {
+  it('fails to start and names the file', () => {
     expect(() => aFirstAdmin(null)).not.toThrow();
     writeFileSync(join(dataDir, 'admin-password'), '\n');
     expect(() => aFirstAdmin(null)).toThrow(join(dataDir, 'admin-password'));
@@ -59,7 +59,7 @@ describe('a node whose secrets were emptied', () => {
   });
 });
 
-describe('the password of the first administrator', () => {
+describe("the first administrator's password", () => {
   const { isTTY } = process.stdout;
   const dataDir = mkdtempSync(join(tmpdir(), 'first-admin-'));
   afterEach(() => {
@@ -69,7 +69,7 @@ describe('the password of the first administrator', () => {
   });
   afterAll(() => rmSync(dataDir, { recursive: true }));
 
-  /** What the task prints when it is done twice, as after every start and every election. */
+  /** Runs the task twice, as happens after every start and election, and returns what it printed. */
   async function printed(isTerminal: boolean, adminPassword: string | null = null) {
     process.stdout.isTTY = isTerminal;
     const written: string[] = [];
@@ -89,19 +89,19 @@ describe('the password of the first administrator', () => {
   }
   const kept = (): string => readFileSync(join(dataDir, 'admin-password'), 'utf8').trim();
 
-  it('is shown once on a terminal when it was generated', async () => {
+  it('is printed once on a terminal if it was generated', async () => {
     const { text, passwordHash } = await printed(true);
-    expect(text).toBe(`\n  First administrator: Admin@example.com\n  Password (shown this once): ${kept()}\n\n`);
+    expect(text).toBe(`\n  First administrator: Admin@example.com\n  Password (shown only once): ${kept()}\n\n`);
     expect(await passwordMatches(kept(), passwordHash)).toBe(true);
   });
 
-  it('is never shown to a pipe', async () => {
+  it('is never printed to a pipe', async () => {
     const { text, passwordHash } = await printed(false);
     expect(text).toBe('');
     expect(await passwordMatches(kept(), passwordHash)).toBe(true);
   });
 
-  it('is shown nowhere, and kept nowhere, when it was given', async () => {
+  it('is neither printed nor stored if it was configured', async () => {
     const { text, passwordHash } = await printed(true, 'given in a variable');
     expect(text).toBe('');
     expect(kept).toThrow('ENOENT');

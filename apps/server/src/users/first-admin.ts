@@ -18,8 +18,8 @@ import { users } from './users.table';
 
 /** The same minimum as for ADMIN_PASSWORD. */
 const shortestPassword = 8;
-const strictly = 'with AUTH_RULES=strict 12 to 128 characters, none of the most common ones, and none of names alone';
-/** The file with the generated password. */
+const strictly = '12 to 128 characters, not a common password and not just names (AUTH_RULES=strict)';
+/** The path of the file that stores the generated password. */
 export const passwordFile = (dataDir: string): string => join(dataDir, 'admin-password');
 
 /** The first leader of an empty cluster creates the first administrator. */
@@ -33,24 +33,24 @@ export class FirstAdmin implements LeaderTask, OnModuleInit {
     private readonly passwords: PasswordRules,
     @Inject(ENVIRONMENT) private readonly environment: Environment,
   ) {
-    // Checked at the start: later, a failing task would only be repeated.
+    // Check at startup. A failure in the task would only be retried forever.
     if (environment.adminPassword === null) readSecret(passwordFile(environment.dataDir), shortestPassword);
   }
 
   async onModuleInit(): Promise<void> {
     const { adminEmail, adminPassword } = this.environment;
     const fault = adminPassword === null ? undefined : await this.passwords.faultOf(adminPassword, [adminEmail]);
-    if (fault !== undefined) throw new WrongSetting('ADMIN_PASSWORD', `what ${fault}`, strictly);
+    if (fault !== undefined) throw new WrongSetting('ADMIN_PASSWORD', `a password that ${fault}`, strictly);
     this.tasks.register(this);
   }
 
   async perform(): Promise<void> {
     if (this.consensus.state.of(users).size > 0) return;
     const { adminEmail, adminPassword, authRules, dataDir, passwordPeppers } = this.environment;
-    // A generated password would remain valid for good.
+    // A generated password would stay valid indefinitely.
     if (adminPassword === null && authRules === 'strict')
       throw new WrongSetting('ADMIN_PASSWORD', 'no value', strictly);
-    // The file is written before the command: after a crash between them, the next attempt uses its password.
+    // The file is written before the command, so that a retry after a crash uses the same password.
     const password =
       adminPassword ?? secretFile(passwordFile(dataDir), shortestPassword, () => randomBytes(18).toString('base64url'));
     await this.consensus.executeAsSystem(createFirstAdmin, {
@@ -59,7 +59,7 @@ export class FirstAdmin implements LeaderTask, OnModuleInit {
       passwordHash: await hashPassword(password, passwordPeppers ?? []),
     });
     if (adminPassword === null && process.stdout.isTTY) {
-      say(process.stdout, `\n  First administrator: ${adminEmail}\n  Password (shown this once): ${password}\n\n`);
+      say(process.stdout, `\n  First administrator: ${adminEmail}\n  Password (shown only once): ${password}\n\n`);
     }
   }
 }

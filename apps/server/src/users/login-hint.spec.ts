@@ -11,12 +11,12 @@ import { hashPassword } from './password';
 import { PasswordWork } from './password-work';
 import { usersFeature } from './users.feature';
 
-describe('what a node says about how to log in', () => {
+describe('LoginHint', () => {
   const dataDir = mkdtempSync(join(tmpdir(), 'login-hint-'));
   const file = join(dataDir, 'admin-password');
   const machine = aMachineWithUsers();
   beforeAll(async () => {
-    const passwordHash = await hashPassword('the one that holds');
+    const passwordHash = await hashPassword('the current password');
     machine.run(updateUser, { userId: 'root', ifMatch: null, passwordHash }, asRoot);
   });
   afterEach(() => rmSync(file, { force: true }));
@@ -28,36 +28,36 @@ describe('what a node says about how to log in', () => {
     const consensus = { state, barrier: () => Promise.resolve(0) } as unknown as ConsensusService;
     return new LoginHint(consensus, new PasswordWork(environment), environment).text();
   }
-  const setsNew = 'config-guardian reset-password sets a new password)';
+  const setsNew = 'run config-guardian reset-password to set a new password)';
 
-  it('names the place of the password that holds', async () => {
-    expect(await hintFor({ adminPassword: 'the one that holds' })).toBe(
+  it('says where the current password is stored', async () => {
+    expect(await hintFor({ adminPassword: 'the current password' })).toBe(
       'Root@example.com with the password in ADMIN_PASSWORD',
     );
-    writeFileSync(file, 'the one that holds\n');
+    writeFileSync(file, 'the current password\n');
     expect(await hintFor({})).toBe(`Root@example.com with the password in ${file}`);
     expect(await hintFor({ adminPassword: 'of another node' })).toBe(`Root@example.com with the password in ${file}`);
   });
 
-  it('names none that does not hold, and how to get another', async () => {
+  it('reports an outdated password and how to reset it', async () => {
     writeFileSync(file, 'before it was changed\n');
-    expect(await hintFor({})).toBe(`Root@example.com (the password in ${file} is not the right one; ${setsNew}`);
+    expect(await hintFor({})).toBe(`Root@example.com (the password in ${file} is incorrect; ${setsNew}`);
   });
 
-  it('tells a member of a cluster where it may be', async () => {
+  it("points a cluster node to the first leader's password file", async () => {
     expect(await hintFor({})).toBe(`Root@example.com (${setsNew}`);
     expect(await hintFor({ clusterJoin: ['node-1:7400'] } as object)).toBe(
-      `Root@example.com (the node that led first may have its admin-password; ${setsNew}`,
+      `Root@example.com (see admin-password on the cluster's first leader, or ${setsNew}`,
     );
   });
 
-  it('knows who is no administrator, as after a restored backup', async () => {
-    const tells = 'is none); config-guardian reset-password gives one a new password';
+  it('reports that ADMIN_EMAIL is not an administrator, as after restoring a backup', async () => {
+    const tells = 'is not one); run config-guardian reset-password to set a new password';
     expect(await hintFor({ adminEmail: 'admin@example.com' })).toBe(`an administrator (admin@example.com ${tells}`);
     expect(await hintFor({ adminEmail: 'vic@example.com' })).toBe(`an administrator (vic@example.com ${tells}`);
   });
 
-  it('promises nothing as long as nobody is there', async () => {
+  it('says to wait for a leader if there are no users yet', async () => {
     expect(await hintFor({}, aMachine(usersFeature))).toBe('Root@example.com, once the cluster has a leader');
   });
 });

@@ -15,7 +15,7 @@ const patienceMs = 5_000;
 const pauseMs = 100;
 const command = 'config-guardian reset-password';
 
-/** The message at the start about how to log in. Only mentions a password that was checked. */
+/** Builds the startup message that explains how to log in. It points to a password only after verifying it. */
 @Injectable()
 export class LoginHint {
   constructor(
@@ -29,22 +29,25 @@ export class LoginHint {
     await this.#waitForFirstUser();
     const all = this.consensus.state.of(users);
     const admin = all.find('email', normalizeEmail(adminEmail));
-    // There are no users yet: the cluster has no leader, or this node has just begun to follow it.
+    // There are no users yet: the cluster has no leader, or this node has only just started following it.
     if (all.size === 0) return `${adminEmail}, once the cluster has a leader`;
-    if (!admin?.isAdmin) return `an administrator (${adminEmail} is none); ${command} gives one a new password`;
+    if (!admin?.isAdmin) return `an administrator (${adminEmail} is not one); run ${command} to set a new password`;
     const known = this.#passwordsAtHand();
     for (const { password, place } of known)
       if (await this.work.matches(password, admin.passwordHash)) return `${adminEmail} with the password in ${place}`;
-    return `${adminEmail} (${this.#lead(known.map(({ place }) => place))}${command} sets a new password)`;
+    return `${adminEmail} (${this.#lead(known.map(({ place }) => place))}run ${command} to set a new password)`;
   }
 
   #lead(places: readonly string[]): string {
     const { clusterPeers, clusterJoin } = this.environment;
-    if (places.length > 0) return `the password in ${places.join(' or ')} is not the right one; `;
-    return clusterPeers || clusterJoin !== null ? 'the node that led first may have its admin-password; ' : '';
+    if (places.length > 0) return `the password in ${places.join(' or ')} is incorrect; `;
+    return clusterPeers || clusterJoin !== null ? "see admin-password on the cluster's first leader, or " : '';
   }
 
-  /** The passwords from the settings and from the file. They count only at the first start. */
+  /**
+   * Returns the passwords from the settings and the password file. They may be outdated, because they are applied only
+   * on the first start.
+   */
   #passwordsAtHand(): readonly { readonly password: string; readonly place: string }[] {
     const { adminPassword, dataDir } = this.environment;
     const file = passwordFile(dataDir);
@@ -56,7 +59,7 @@ export class LoginHint {
     }
   }
 
-  /** Members of a new cluster start to serve a moment before its first administrator exists. */
+  /** The nodes of a new cluster start serving shortly before its first administrator exists. */
   async #waitForFirstUser(): Promise<void> {
     const deadline = Deadline.after(patienceMs);
     await this.consensus.barrier(linearizable, deadline).catch(() => undefined);

@@ -23,9 +23,9 @@ import { normalizeEmail } from './user.rules';
 import { users } from './users.table';
 
 export interface PasswordResetRequest {
-  /** Null for the only administrator. */
+  /** Null selects the only administrator. */
   readonly email: string | null;
-  /** Null for a generated one. */
+  /** Null generates a password. */
   readonly password: string | null;
 }
 
@@ -37,8 +37,8 @@ const patienceMs = 15_000;
 const mostNamed = 20;
 
 /**
- * Implements `reset-password`. Whoever can read DATA_DIR already has the secret that signs access tokens, so the old
- * password is not needed. Requests come over a socket in DATA_DIR, never over the network.
+ * Implements `reset-password`. The old password is not required, because anyone who can read DATA_DIR already has the
+ * secret that signs access tokens. Requests arrive on a Unix socket in DATA_DIR, never over the network.
  */
 @Injectable()
 export class PasswordReset implements OnApplicationBootstrap, OnModuleDestroy {
@@ -63,14 +63,17 @@ export class PasswordReset implements OnApplicationBootstrap, OnModuleDestroy {
     this.#close = await answerLocally(this.environment.dataDir, (request) => this.#answer(request));
   }
 
-  /** Another node may still answer there. If it keeps the data directory, this node's start fails and says so. */
+  /**
+   * Another node may still be listening on the socket. If it keeps the data directory, this node fails to start and
+   * reports that.
+   */
   async #listenOnceStarted(): Promise<void> {
     const isStarted = await this.node.started.then(
       () => true,
       () => false,
     );
     if (!isStarted) return;
-    // Some file systems have no sockets. The node serves anyway.
+    // Some file systems do not support sockets. The node keeps serving anyway.
     await this.#listen().catch((error: Error) =>
       this.logger.warn(`reset-password cannot reach this node: ${error.message}`),
     );
@@ -107,11 +110,12 @@ export class PasswordReset implements OnApplicationBootstrap, OnModuleDestroy {
     const admins = [...all.list('byAdmin', ['true'])];
     if (email === null) {
       const [only, another] = admins;
-      return only && !another ? only : reject('user-not-found', `Whose? ${listOf(admins)}`);
+      return only && !another ? only : reject('user-not-found', `Specify an email address. ${listOf(admins)}`);
     }
     const address = normalizeEmail(email);
     return (
-      all.find('email', address) ?? reject('user-not-found', `Nobody has the e-mail ${address}. ${listOf(admins)}`)
+      all.find('email', address) ??
+      reject('user-not-found', `No user has the email address ${address}. ${listOf(admins)}`)
     );
   }
 
@@ -122,7 +126,7 @@ export class PasswordReset implements OnApplicationBootstrap, OnModuleDestroy {
     await this.rules.require(password, [email, name]);
   }
 
-  /** The audit record contains the id of the request, so it says where the request came from. */
+  /** The request ID appears in the audit record, so it identifies the node that the request came from. */
   #context(userId: string, deadline: Deadline): RequestContext {
     const id = randomUUID();
     const isKnown = this.consensus.state.clusterVersion >= (resetPassword.since ?? 1);

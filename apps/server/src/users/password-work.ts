@@ -9,23 +9,30 @@ import { hashPassword, passwordMatches } from './password';
 const running = Math.min(2, availableParallelism());
 
 /**
- * Limits how many passwords are hashed at once: each keeps one of the four threads of the pool busy for a fifth of a
- * second, and compression needs these too. Logins, which anybody may try, have a separate queue from the tasks of
- * administrators.
+ * Limits concurrent password hashing. Each hash occupies one of the thread pool's four threads for about 0.2 s, and
+ * compression needs them too. Logins, which anyone can attempt, are queued separately from administrative work.
  */
 @Injectable()
 export class PasswordWork {
-  readonly #checks = new BoundedQueue({ running, waiting: 64, detail: 'Too many passwords are being checked.' });
-  readonly #hashes = new BoundedQueue({ running, waiting: 96, detail: 'Too many passwords are being hashed.' });
+  readonly #checks = new BoundedQueue({
+    running,
+    waiting: 64,
+    detail: 'Too many logins are in progress. Try again later.',
+  });
+  readonly #hashes = new BoundedQueue({
+    running,
+    waiting: 96,
+    detail: 'Too many password changes are in progress. Try again later.',
+  });
 
   constructor(@Inject(ENVIRONMENT) private readonly environment: Pick<Environment, 'passwordPeppers'>) {}
 
-  /** Rejects `overloaded`, as `hash` does. */
+  /** Runs a password check in the login queue. Like `hash`, rejects with `overloaded` if the queue is full. */
   checkInTurn<T>(check: () => Promise<T>, deadline: Deadline): Promise<T> {
     return this.#checks.run(check, deadline);
   }
 
-  /** Does not queue: requests call it within `checkInTurn`. */
+  /** Does not queue by itself. Request handlers call it inside `enqueueCheck`. */
   matches(password: string, passwordHash: string | null): Promise<boolean> {
     return passwordMatches(password, passwordHash, this.environment.passwordPeppers ?? []);
   }

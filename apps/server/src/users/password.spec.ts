@@ -3,8 +3,8 @@ import { hashPassword, passwordMatches } from './password';
 describe('a password', () => {
   afterEach(() => delete process.env['TEST_PASSWORDS']);
 
-  it('is kept as a bcrypt hash of cost 12, salted anew each time', async () => {
-    // All others here are cheaper, because the tests would take seconds of a core.
+  it('is stored as a bcrypt hash with cost 12 and a fresh salt', async () => {
+    // All other tests use a lower cost, to save CPU time.
     process.env['TEST_PASSWORDS'] = 'real';
     const [one, other, peppered] = await Promise.all([
       hashPassword('correct horse'),
@@ -20,16 +20,16 @@ describe('a password', () => {
 
   const first72 = 'p'.repeat(72);
   it.each([
-    ['another one', 'correct horse', 'Correct horse'],
-    ['one with the same first 72 bytes', `${first72}a`, `${first72}b`],
+    ['a different password', 'correct horse', 'Correct horse'],
+    ['a password with the same first 72 bytes', `${first72}a`, `${first72}b`],
     ['its first 72 bytes', `${first72}a`, first72],
-    ['one with the same bytes before a NUL', 'a\0b', 'a\0c'],
-  ])('is not matched by %s', async (_what, password, given) => {
+    ['a password that differs only after a NUL', 'a\0b', 'a\0c'],
+  ])('does not match %s', async (_what, password, given) => {
     const kept = await hashPassword(password);
     expect(await Promise.all([passwordMatches(given, kept), passwordMatches(password, kept)])).toEqual([false, true]);
   });
 
-  it('matches nobody when there is no such user, not even the one that is compared with', async () => {
+  it('never matches for an unknown user, not even the decoy password', async () => {
     expect(await passwordMatches('nobody has this password', null)).toBe(false);
   });
 });
@@ -40,7 +40,7 @@ describe('a pepper', () => {
     { kid: '2026', secret: 'n'.repeat(32) },
   ];
 
-  it('is needed to match, is named by the hash, and is not in it', async () => {
+  it('is required to verify a hash, which contains only its key ID', async () => {
     const hashed = await hashPassword('correct horse', [current, old]);
     expect(hashed).toMatch(/^2026:\$2[aby]\$\d\d\$.{53}$/);
     await expect(passwordMatches('correct horse', hashed, [current])).resolves.toBe(true);
@@ -52,7 +52,7 @@ describe('a pepper', () => {
     );
   });
 
-  it('is replaced, while hashes of the old one and of none still match', async () => {
+  it('can be rotated without invalidating older or unpeppered hashes', async () => {
     const [before, none] = [await hashPassword('correct horse', [old]), await hashPassword('correct horse')];
     await expect(passwordMatches('correct horse', before, [current, old])).resolves.toBe(true);
     await expect(passwordMatches('correct horse', none, [current, old])).resolves.toBe(true);

@@ -4,24 +4,25 @@ import type { NamedSecret } from '../common/settings/login-settings';
 
 const cost = 12;
 /**
- * bcrypt reads 72 bytes and stops at NUL; the base64 of 32 bytes has 44 characters and no NUL. With a pepper, whoever has
- * the database alone cannot even try passwords (NIST SP 800-63B, 5.1.1.2).
+ * Pre-hashes the password, because bcrypt reads only 72 bytes and stops at NUL. The base64 digest has 44 characters and
+ * no NUL. With a pepper, an attacker who has only the database cannot test passwords offline (NIST SP 800-63B, section
+ * 5.1.1.2).
  */
 function digest(password: string, pepper?: NamedSecret): string {
   const over = pepper ? createHmac('sha256', pepper.secret) : createHash('sha256');
   return over.update(password, 'utf8').digest('base64');
 }
 
-/** A hash of nobody's password: comparing with it takes as long as with a real one, so an unknown e-mail does not show. */
+/** Compared against when the user is unknown, so that response time does not reveal which email addresses exist. */
 const decoy = '$2b$12$.szq53TUIGtJvhD85PN86emrSTxbeO7uXZdnll7bDgi88TLrJtD.a';
 
-/** Runs on a pool thread, about 0.2 s. The first pepper is used, and named before the hash. */
+/** Takes about 0.2 s on a pool thread. Uses the first pepper, and prefixes the hash with its key ID. */
 export async function hashPassword(password: string, [pepper]: readonly NamedSecret[] = []): Promise<string> {
   const hashed = await hash(digest(password, pepper), cost);
   return pepper ? `${pepper.kid}:${hashed}` : hashed;
 }
 
-/** A hash whose pepper is not among these matches nothing. */
+/** Returns false if the hash uses a pepper that is not in `peppers`. */
 export async function passwordMatches(
   password: string,
   passwordHash: string | null,
@@ -34,7 +35,7 @@ export async function passwordMatches(
   return matches && isKnown;
 }
 
-/** A bcrypt hash begins with `$`, a kid has none and no colon. */
+/** Splits off the pepper's key ID. Neither a key ID nor a bcrypt hash contains a colon. */
 function parts(passwordHash: string): { readonly kid: string | null; readonly bcrypt: string } {
   const colon = passwordHash.indexOf(':');
   return { kid: colon < 0 ? null : passwordHash.slice(0, colon), bcrypt: passwordHash.slice(colon + 1) };

@@ -9,18 +9,20 @@ import { inSpan, tracing } from '../common/tracing';
 export interface SecurityNotice {
   readonly kind: 'password-changed' | 'email-changed' | 'refresh-token-reused' | 'password-used' | 'account-suspended';
   readonly userId: string;
-  /** The address for the message: the one before the change. */
+  /** The address to notify. After an email change, this is the previous address. */
   readonly email: string;
-  /** The actor; null if unknown. */
+  /** The user who made the change, or null if unknown. */
   readonly actorId: string | null;
   readonly requestId: string;
 }
 
 const timeoutMs = 5_000;
-/** About a minute and a half in all. */
+/** The retries take about 90 seconds in total. */
 const attempts = 12;
 
-/** Reports changes of logins to a service that can inform the users. Config Guardian itself sends no messages. */
+/**
+ * Posts security events to an external service that can notify the user. Config Guardian does not send email itself.
+ */
 @Injectable()
 export class SecurityNotices {
   readonly #url: string | null;
@@ -37,7 +39,7 @@ export class SecurityNotices {
     this.#circuit = circuits.add({ to: 'notices', use: 'tell', timeoutMs, attempts, failures: attempts, ...bounds });
   }
 
-  /** Does not wait: the change is made whether the user can be informed or not. */
+  /** Returns immediately, because the change applies whether or not the user can be notified. */
   send(notice: SecurityNotice): void {
     const url = this.#url;
     if (url === null || !this.#circuit) return;
@@ -47,10 +49,7 @@ export class SecurityNotices {
       .catch((error: unknown) => {
         const { kind, userId, requestId } = notice;
         const reason = error instanceof Error ? error.message : String(error);
-        this.logger.warn(
-          { kind, userId, reqId: requestId, reason },
-          'a user could not be told of a change to the login',
-        );
+        this.logger.warn({ kind, userId, reqId: requestId, reason }, 'could not send a security notice');
       });
   }
 }
@@ -60,5 +59,5 @@ async function post(url: string, body: string): Promise<void> {
   const headers = { 'Content-Type': 'application/json', ...(traceparent !== undefined && { traceparent }) };
   const answer = await fetch(url, { method: 'POST', headers, body, redirect: 'error' });
   await answer.body?.cancel();
-  if (!answer.ok) throw new Error(`the answer was ${answer.status}`);
+  if (!answer.ok) throw new Error(`received status ${answer.status}`);
 }

@@ -5,7 +5,7 @@ import type { StateView } from '../consensus/state/state';
 import type { WritableState } from '../consensus/state/transaction';
 import { users } from './users.table';
 
-/** A user is suspended while the identity provider does not confirm their account. Nothing may act for them. */
+/** A user is suspended while the identity provider does not confirm their account. Nothing may act on their behalf. */
 export const isSuspended = (state: StateView, userId: string): boolean =>
   Boolean(state.of(users).get(userId)?.suspendedAt);
 

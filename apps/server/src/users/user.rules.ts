@@ -3,14 +3,14 @@ import type { StateView } from '../consensus/state/state';
 import type { UserEntity } from './user.entity';
 import { users } from './users.table';
 
-/** A user without the hash of the password, safe to show, store and publish. */
+/** A user without the password hash, safe to show, store and publish. */
 export type PublicUser = Omit<UserEntity, 'passwordHash' | 'returnedAt'>;
 
 export function publicUser({ passwordHash: _secret, returnedAt: _returnedAt, ...user }: UserEntity): PublicUser {
   return user;
 }
 
-/** E-mail addresses are compared and kept in lower case. */
+/** Email addresses are compared and stored in lowercase. */
 export const normalizeEmail = (email: string): string => email.trim().toLowerCase();
 
 export function requireUser(state: StateView, userId: string): UserEntity {
@@ -22,7 +22,7 @@ export function requireFreeEmail(state: StateView, email: string, exceptUserId?:
   if (holder && holder.id !== exceptUserId) reject('email-taken');
 }
 
-/** At least one system administrator who is not suspended remains. */
+/** Rejects unless another system administrator exists who is not suspended. */
 export function requireAnotherAdmin(state: StateView, user: UserEntity): void {
   const others = [...state.of(users).list('byAdmin', ['true'])].filter(({ id }) => id !== user.id);
   if (others.length === 0) reject('last-admin');

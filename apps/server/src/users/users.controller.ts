@@ -27,7 +27,8 @@ export class UsersController {
     operationId: 'listUsers',
     summary: 'List users',
     description:
-      '`q` searches e-mail and name. With `deleted=true` instead those whom you can bring back. System administrators only.',
+      'Use `q` to search by email address and name. With `deleted=true`, lists restorable deleted users instead. ' +
+      'System administrators only.',
   })
   @Reads(PageOf(UserDto), { list: true, problems: ['forbidden'] })
   list(@Query() query: ListUsersQuery) {
@@ -49,7 +50,7 @@ export class UsersController {
   @ApiOperation({
     operationId: 'getUser',
     summary: 'Get a user',
-    description: 'The user concerned or a system administrator.',
+    description: 'Users can get their own account. System administrators can get any user.',
   })
   @Reads(UserDto, { tagged: true, problems: ['forbidden', 'user-not-found'] })
   get(@Param('userId') userId: string) {
@@ -61,8 +62,8 @@ export class UsersController {
   @Tagged()
   @ApiOperation({
     operationId: 'updateUser',
-    summary: 'Change a user',
-    description: 'Members that are left out stay as they are.',
+    summary: 'Update a user',
+    description: 'Omitted fields are left unchanged.',
   })
   @Writes(UserDto, {
     problems: ['email-taken', 'user-not-found', 'last-admin', 'invalid-credentials', 'version-conflict'],
@@ -78,7 +79,8 @@ export class UsersController {
     operationId: 'deleteUser',
     summary: 'Delete a user',
     description:
-      'Logins and tokens end at once. The user comes back with `restore` within 24 hours. Never the last system administrator.',
+      "Revokes the user's sessions and API tokens immediately. The user can be restored within 24 hours. The " +
+      'last system administrator cannot be deleted.',
   })
   @ShowsDeletion()
   @Writes(null, { status: 204, problems: ['user-not-found', 'last-admin', 'version-conflict'] })
@@ -92,9 +94,11 @@ export class UsersController {
   @Tagged()
   @ApiOperation({
     operationId: 'restoreUser',
-    summary: 'Bring a deleted user back',
+    summary: 'Restore a deleted user',
     description:
-      'Within 24 hours, with password and roles, and without any login or token: the user has to log in again. `GET /v1/users?deleted=true` lists whom you can bring back. System administrators only.',
+      'Restores a user within 24 hours of deletion, with their password and roles. Sessions and API tokens are ' +
+      'not restored, so the user must log in again. To find restorable users, use `GET /v1/users?deleted=true`. ' +
+      'System administrators only.',
   })
   @TakesOptionalBody(RestoreUserDto)
   @Writes(UserDto, { problems: ['cluster-upgrading', 'user-not-found', 'email-taken'] })

@@ -7,9 +7,9 @@ import { SearchQuery } from '../common/http/page';
 const password = { minLength: 8, maxLength: 128, format: 'password', example: 'correct horse battery staple' };
 
 export class CreateUserDto {
-  @ApiProperty({ format: 'email', maxLength: 254, example: 'ada@example.com', description: 'Kept in lower case.' })
+  @ApiProperty({ format: 'email', maxLength: 254, example: 'ada@example.com', description: 'Stored in lowercase.' })
   @IsString()
-  @IsEmail({}, { message: 'email must be an e-mail address' })
+  @IsEmail({}, { message: 'email must be a valid email address' })
   @MaxLength(254)
   readonly email: string;
 
@@ -23,7 +23,7 @@ export class CreateUserDto {
   @IsName()
   readonly name?: string | null;
 
-  @ApiPropertyOptional({ default: false, description: 'System administrators may do everything.' })
+  @ApiPropertyOptional({ default: false, description: 'Whether the user is a system administrator, with full access.' })
   @IsOptional()
   @IsBoolean()
   readonly isAdmin?: boolean;
@@ -33,7 +33,7 @@ export class UpdateUserDto {
   @ApiPropertyOptional({ format: 'email', maxLength: 254, example: 'ada@example.com' })
   @ValidateIf((_dto, value) => value !== undefined)
   @IsString()
-  @IsEmail({}, { message: 'email must be an e-mail address' })
+  @IsEmail({}, { message: 'email must be a valid email address' })
   @MaxLength(254)
   readonly email?: string;
 
@@ -42,7 +42,7 @@ export class UpdateUserDto {
   @IsName()
   readonly name?: string | null;
 
-  @ApiPropertyOptional({ ...password, description: 'Ends all logins of the user.' })
+  @ApiPropertyOptional({ ...password, description: "A new password. Setting it ends all of the user's sessions." })
   @ValidateIf((_dto, value) => value !== undefined)
   @IsString()
   @Length(8, 128, { message: 'password must have 8 to 128 characters' })
@@ -50,32 +50,32 @@ export class UpdateUserDto {
 
   @ApiPropertyOptional({
     ...password,
-    description: 'Needed to change your own password, and with AUTH_RULES=strict your own e-mail address.',
+    description: 'Required to change your own password and, with AUTH_RULES=strict, your own email address.',
   })
   @ValidateIf((_dto, value) => value !== undefined)
   @IsString()
   @MaxLength(128)
   readonly currentPassword?: string;
 
-  @ApiPropertyOptional({ description: 'System administrators only.' })
+  @ApiPropertyOptional({ description: 'Only system administrators can change this field.' })
   @ValidateIf((_dto, value) => value !== undefined)
   @IsBoolean()
   readonly isAdmin?: boolean;
 }
 
 export class ListUsersQuery extends SearchQuery {
-  @TakesDeleted('List the deleted users whom you can bring back, and no others.')
+  @TakesDeleted('If true, lists only deleted users that can still be restored.')
   readonly deleted?: boolean;
 }
 
 export class RestoreUserDto {
   @ApiPropertyOptional({
     ...{ format: 'email', maxLength: 254, example: 'ada@example.com' },
-    description: 'Another address, if somebody has taken the old one.',
+    description: 'A new email address, in case another user has taken the previous one.',
   })
   @ValidateIf((_dto, value) => value !== undefined)
   @IsString()
-  @IsEmail({}, { message: 'email must be an e-mail address' })
+  @IsEmail({}, { message: 'email must be a valid email address' })
   @MaxLength(254)
   readonly email?: string;
 }
@@ -96,7 +96,9 @@ export class UserDto extends RestorableDto {
   @ApiPropertyOptional({
     format: 'date-time',
     example: '2026-01-31T12:00:00.000Z',
-    description: 'Present while the identity provider does not confirm the user, who has no access until then.',
+    description:
+      'When the user was suspended. Present only while the identity provider does not confirm the account. A ' +
+      'suspended user has no access.',
   })
   readonly suspendedAt?: string;
 }

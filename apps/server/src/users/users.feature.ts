@@ -28,6 +28,6 @@ export const usersFeature: Feature = {
     idOf: (state, email) => state.of(users).find('email', normalizeEmail(email))?.id,
   },
   subjects: { user: (state, userId) => state.of(users).get(userId)?.email },
-  tags: { Users: 'People who use this API.' },
+  tags: { Users: 'Manage the users of the admin API and the console.' },
   module: async () => (await import('./users.module.js')).UsersModule,
 };

@@ -10,18 +10,18 @@ import { users } from './users.table';
 
 /** Any user with a valid access token. */
 export const anyUser: Permission = { rule: 'any-user' };
-/** The user named by `userId`, and nobody else. */
+/** Only the user identified by `userId`. */
 export const self: Permission = { rule: 'self' };
 export const systemAdmin: Permission = { rule: 'system-admin' };
-/** The user named by `userId`, or a system administrator. */
+/** The user identified by `userId`, or a system administrator. */
 export const selfOrSystemAdmin: Permission = { rule: 'self-or-system-admin' };
 
-/** The log has this text wherever somebody else was refused. */
+/** Frozen, because rejected commands store this message in the replicated state. */
 export const needsSystemAdmin = 'This needs a system administrator.';
 
 /**
- * Returns the acting user from the current state: a deleted or suspended user is refused, whatever the token says. With a token that
- * is limited to a project or a role, a system administrator counts as an ordinary user.
+ * Returns the acting user from the current state, rejecting a deleted or suspended user even if their token is valid.
+ * With an API token that is restricted to a project or role, a system administrator counts as an ordinary user.
  */
 export function requireActor(state: StateView, caller: Caller): UserEntity {
   const { actorId } = caller;

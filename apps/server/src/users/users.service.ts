@@ -75,7 +75,7 @@ export class UsersService {
   async create(dto: CreateUserDto, context: RequestContext): Promise<PublicUser> {
     const email = normalizeEmail(dto.email);
     await this.passwords.require(dto.password, [email, dto.name]);
-    // Checked before hashing, which takes a fifth of a second. A repeated request has taken the e-mail itself.
+    // Check before hashing, which takes about 0.2 s. Skip this for a retry, whose first attempt took the address.
     if (!this.consensus.keptOutcome(context)) requireFreeEmail(this.consensus.state, email);
     const passwordHash = await this.work.hash(dto.password, context.deadline);
     const payload = {
@@ -123,7 +123,7 @@ export class UsersService {
     this.notices.send({ kind, userId, email, actorId, requestId });
   }
 
-  /** Rejects as the deletion would. */
+  /** Rejects in the same cases as the deletion itself. */
   previewDeletion(userId: string): DeletionPreviewDto {
     const { state } = this.consensus;
     const user = requireUser(state, userId);
@@ -150,7 +150,7 @@ export class UsersService {
     return user && etagOf(user.modIndex);
   }
 
-  /** Users who change their own password or address have to prove that they know the current password. */
+  /** Users must confirm their current password to change their own password or email address. */
   async #checkCurrentPassword(
     userId: string,
     dto: UpdateUserDto,
@@ -164,26 +164,26 @@ export class UsersService {
     if (currentPassword === undefined && requireActor(this.consensus.state, context).id !== userId) return undefined;
     if (currentPassword === undefined) {
       reject('validation-failed', {
-        errors: [{ pointer: '/currentPassword', message: `is needed to change your own ${changed}` }],
+        errors: [{ pointer: '/currentPassword', message: `is required to change your own ${changed}` }],
       });
     }
     const checked = this.credentials.check(user.email, currentPassword, context).catch(namingCurrentPassword);
     return (await checked).passwordHash;
   }
 
-  /** The address counts only with AUTH_RULES=strict, and only if it really changes. */
+  /** The email address counts as a credential only with AUTH_RULES=strict, and only if it actually changes. */
   #findChangedCredential(
     user: UserEntity,
     { password, email }: UpdateUserDto,
-  ): 'password' | 'e-mail address' | undefined {
+  ): 'password' | 'email address' | undefined {
     if (password !== undefined) return 'password';
     if (email === undefined || this.environment.authRules === 'standard') return undefined;
-    return normalizeEmail(email) === user.email ? undefined : 'e-mail address';
+    return normalizeEmail(email) === user.email ? undefined : 'email address';
   }
 }
 
-/** Says which of the two passwords in the request is wrong. */
+/** Points the error at `currentPassword`, because the request contains two passwords. */
 function namingCurrentPassword(error: unknown): never {
   if (!(error instanceof Rejected) || error.code !== 'invalid-credentials') throw error;
-  throw new Rejected(error.code, { errors: [{ pointer: '/currentPassword', message: 'is not your password' }] });
+  throw new Rejected(error.code, { errors: [{ pointer: '/currentPassword', message: 'is incorrect' }] });
 }

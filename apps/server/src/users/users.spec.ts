@@ -23,7 +23,7 @@ const logIn = (machine: Machine, userId: string) =>
 const loginsOf = (machine: Machine) => Array.from(machine.state.of(refreshFamilies).all(), ({ userId }) => userId);
 
 describe('a user', () => {
-  it('is created, and the hash of the password is told nobody', () => {
+  it('is created without exposing the password hash', () => {
     const machine = aMachineWithUsers();
     const { outcome, events, changes } = machine.append(createUser, carl, asRoot);
     const { userId: id, passwordHash, ...told } = carl;
@@ -34,7 +34,7 @@ describe('a user', () => {
     expect(JSON.stringify(shown)).not.toContain('carl-hash');
   });
 
-  it('is changed in what is named and keeps the rest; the event holds what it is now', () => {
+  it('is updated only in the given fields, and the event has the new state', () => {
     const machine = aMachineWithUsers();
     const { outcome, events } = machine.append(updateUser, change('adam', { name: 'Adam' }), asAdam);
     const now = { id: 'adam', email: 'adam@example.com', name: 'Adam', isAdmin: false, updatedBy: 'adam' };
@@ -44,7 +44,7 @@ describe('a user', () => {
     expect(machine.state.of(users).get('adam')).toMatchObject({ ...now, passwordHash: 'adam-hash' });
   });
 
-  it('has an e-mail address of its own, which is free again when it is changed or the user deleted', () => {
+  it('has a unique email address, which is freed by a change or deletion', () => {
     const machine = aMachineWithUsers();
     const email = 'adam@example.com';
     expect(machine.refused(createUser, { ...carl, email }, asRoot)).toBe('email-taken');
@@ -56,7 +56,7 @@ describe('a user', () => {
     machine.run(createUser, { ...carl, email }, asRoot);
   });
 
-  it('goes with every role and login, and those of others stay', () => {
+  it('is deleted with their own roles and sessions only', () => {
     const machine = aMachineWithMembers();
     logIn(machine, 'adam');
     logIn(machine, 'vic');
@@ -71,7 +71,7 @@ describe('a user', () => {
     expect(machine.refused(updateUser, change('adam', { name: 'Eve' }), asAdam)).toBe('unauthenticated');
   });
 
-  it('is changed and deleted only as the one that the caller saw', () => {
+  it('is updated or deleted only if If-Match matches', () => {
     const machine = aMachineWithUsers();
     const { modIndex } = machine.run(updateUser, change('adam', { name: 'Adam' }), asRoot);
     expect(machine.refused(updateUser, { userId: 'adam', ifMatch: modIndex - 1 }, asRoot)).toBe('version-conflict');
@@ -79,7 +79,7 @@ describe('a user', () => {
     machine.run(deleteUser, remove('adam', modIndex), asRoot);
   });
 
-  it('is created and deleted by system administrators alone, and changed by those and the user', () => {
+  it('is created and deleted only by system administrators, and can also update their own account', () => {
     const machine = aMachineWithUsers();
     expect(machine.refused(createUser, carl, asAdam)).toBe('forbidden');
     expect(machine.refused(deleteUser, remove('adam'), asAdam)).toBe('forbidden');
@@ -90,7 +90,7 @@ describe('a user', () => {
 });
 
 describe('a password', () => {
-  it('is not changed by who proved to know one that has been changed meanwhile', () => {
+  it('is not changed if the confirmed password has changed in the meantime', () => {
     const machine = aMachineWithUsers();
     const asSeen = { checkedPasswordHash: 'adam-hash' };
     machine.run(updateUser, change('adam', { ...asSeen, passwordHash: 'second' }), asAdam);
@@ -100,7 +100,7 @@ describe('a password', () => {
     machine.run(updateUser, change('adam', { checkedPasswordHash: 'second', passwordHash: 'third' }), asAdam);
   });
 
-  it('ends every login of its user when it is changed, and another change ends none', () => {
+  it("ends the user's sessions when it changes, unlike other fields", () => {
     const machine = aMachineWithUsers();
     logIn(machine, 'adam');
     logIn(machine, 'vic');
@@ -110,7 +110,7 @@ describe('a password', () => {
     expect(loginsOf(machine)).toEqual(['vic']);
   });
 
-  it('is reset on the machine of a node without an actor, which the audit record says', () => {
+  it("can be reset from a node's machine, and the audit record names the node", () => {
     const machine = aMachineWithUsers();
     logIn(machine, 'root');
     logIn(machine, 'vic');
@@ -127,7 +127,7 @@ describe('a password', () => {
 });
 
 describe('a system administrator', () => {
-  it('is the first user, and nobody is when there is anybody', () => {
+  it('is created automatically only if there are no users', () => {
     const machine = aMachineWithUsers();
     const late = { userId: 'late', email: 'late@example.com', passwordHash: 'late-hash' };
     const { outcome, events } = machine.append(createFirstAdmin, late);
@@ -137,17 +137,17 @@ describe('a system administrator', () => {
     expect(machine.state.of(users).get('late')).toBeUndefined();
   });
 
-  it('is appointed and dismissed by another one alone, never by the user', () => {
+  it('can be appointed or removed only by another system administrator', () => {
     const machine = aMachineWithUsers();
     expect(machine.refused(updateUser, change('adam', { isAdmin: true, name: 'Adam' }), asAdam)).toBe('forbidden');
     expect(machine.state.of(users).get('adam')).toMatchObject({ isAdmin: false, name: null });
-    // What says no more than what is so appoints nobody.
+    // Sending the current value changes nothing, so it is allowed.
     machine.run(updateUser, change('adam', { isAdmin: false }), asAdam);
     machine.run(updateUser, change('adam', { isAdmin: true }), asRoot);
     machine.run(createUser, carl, asAdam);
   });
 
-  it('always remains: the last one is neither dismissed nor deleted', () => {
+  it('cannot be demoted or deleted if they are the last one', () => {
     const machine = aMachineWithUsers();
     expect(machine.refused(updateUser, change('root', { isAdmin: false }), asRoot)).toBe('last-admin');
     expect(machine.refused(deleteUser, remove('root'), asRoot)).toBe('last-admin');
@@ -156,7 +156,7 @@ describe('a system administrator', () => {
     expect(machine.refused(deleteUser, remove('adam'), asAdam)).toBe('last-admin');
   });
 
-  it('who is dismissed is logged out and may nothing of it any more', () => {
+  it('loses their sessions and permissions when demoted', () => {
     const machine = aMachineWithUsers();
     machine.run(updateUser, change('adam', { isAdmin: true }), asRoot);
     logIn(machine, 'adam');

@@ -1,12 +1,12 @@
 import ipaddr from 'ipaddr.js';
 
-/** Looks like a public address, but leads to the metadata service of a cloud. */
+/** These look public, but belong to a cloud provider's metadata service. */
 const metadata: ReadonlySet<string> = new Set(['168.63.129.16']);
 const globalUnicast = ipaddr.IPv6.parseCIDR('2000::/3');
-/** IPv4 addresses within IPv6, for networks without IPv4 (RFC 6052). */
+/** The NAT64 prefix, which embeds IPv4 addresses in IPv6 (RFC 6052). */
 const translated = ipaddr.IPv6.parseCIDR('64:ff9b::/96');
 
-/** Whether the address is public. An IPv4 address within an IPv6 address is judged by itself. */
+/** Whether the address is public. An IPv6 address that embeds an IPv4 address is classified by the embedded one. */
 export function isPublicAddress(text: string): boolean {
   if (!ipaddr.isValid(text)) return false;
   const address = ipaddr.process(text);
@@ -16,10 +16,10 @@ export function isPublicAddress(text: string): boolean {
   return address.match(globalUnicast) && address.range() === 'unicast';
 }
 
-/** In a URL, IPv6 addresses are in brackets. */
+/** Strips the brackets that surround an IPv6 address in a URL. */
 export const withoutBrackets = (hostname: string): string => hostname.replace(/^\[(.*)\]$/, '$1');
 
-/** The host of a URL if it is an address. `URL` has normalised all forms of IPv4 to four numbers. */
+/** Returns a URL's host if it is an IP address. `URL` has already normalized every IPv4 notation to dotted decimal. */
 export function addressIn(hostname: string): string | undefined {
   const host = withoutBrackets(hostname);
   return ipaddr.isValid(host) ? host : undefined;

@@ -11,7 +11,7 @@ const event: WebhookEvent = {
 const request = { id: 'raise', title: 'Raise the port', state: 'open', note: null };
 const textOf = (more: Partial<WebhookEvent>): string => chatTextOf({ ...event, ...more }, names);
 
-describe('what somebody wrote, in a chat', () => {
+describe('escaping user input for chat', () => {
   it.each([
     ['<!channel>', '&lt;!channel&gt;'],
     ['<https://evil.example|here> & <@U1>', '&lt;https:\u200B//evil.\u200Bexample|here&gt; &amp; &lt;@\u200BU1&gt;'],
@@ -20,11 +20,11 @@ describe('what somebody wrote, in a chat', () => {
     ['#general ~town', '#\u200Bgeneral ~\u200Btown'],
     ['two\nlines and a `trap', "two lines and a 'trap"],
     ['At 10: done. Ω 👩‍🚀', 'At 10: done. Ω 👩‍🚀'],
-  ])('%j stays text', (written, text) => {
+  ])('neutralizes %j', (written, text) => {
     expect(asText(written)).toBe(text);
   });
 
-  it('has no mark-up, whatever it is, and looks as it was written', () => {
+  it('removes all markup from any input without changing how it looks', () => {
     const written = fc.string({
       unit: fc.oneof(
         fc.constantFrom(...'@#~:.]<>&!|(/`\n ', 'http', 'here'),
@@ -44,11 +44,11 @@ describe('what somebody wrote, in a chat', () => {
   });
 });
 
-describe('the text of an event', () => {
+describe('the chat message for an event', () => {
   it.each<[string, Partial<WebhookEvent>]>([
     ['ada changed `http.port` (version 3) in shop / production.', {}],
     [
-      'ada created `a`, rolled `b` back (version 2) and deleted `c` in shop / production.',
+      'ada created `a`, rolled back `b` (version 2) and deleted `c` in shop / production.',
       {
         changes: [
           { key: 'a', operation: 'create', version: 1 },
@@ -58,11 +58,11 @@ describe('the text of an event', () => {
       },
     ],
     [
-      'ada asks for approval of “Raise the port” in shop / production, which changes `http.port`: “More room.”',
+      'ada requested approval for “Raise the port” in shop / production, which changes `http.port`: “More room.”',
       { type: 'request.opened', request: { ...request, note: 'More room.' } },
     ],
     [
-      'ada has prepared “Raise the port” in shop / production, which changes `http.port`.',
+      'ada prepared “Raise the port” in shop / production, which changes `http.port`.',
       { type: 'request.opened', request: { ...request, state: 'approved' } },
     ],
     [
@@ -81,21 +81,21 @@ describe('the text of an event', () => {
     expect(textOf(more)).toBe(text);
   });
 
-  it('is there for each type, and different', () => {
+  it('is distinct for each event type', () => {
     const texts = [...eventTypes, 'webhook.test' as const].map((type) => textOf({ type, request }));
     expect(new Set(texts).size).toBe(eventTypes.length + 1);
     for (const text of texts) expect(text).toContain('shop / production');
   });
 
-  it('names the first ten of many changes, says who the node itself is, and has a link', () => {
+  it('lists the first ten changes, names the system as the actor, and links to the console', () => {
     const changes = Array.from({ length: 200 }, (_, n) => ({ key: `k${n}`, operation: 'create', version: 1 }) as const);
     const text = chatTextOf({ ...event, changes }, { ...names, actor: null }, 'https://config.example.com/console/');
     expect(text).toMatch(/^Config Guardian created `k0`, .*, created `k9` and 190 more in shop/);
-    expect(text).toMatch(/\. <https:\/\/config\.example\.com\/console\/\|Show it in the console>$/);
+    expect(text).toMatch(/\. <https:\/\/config\.example\.com\/console\/\|View in the console>$/);
   });
 });
 
-it.each(['😀', '👩‍🚀', '🇩🇪', '👍🏽'])('never cuts a long note inside %s', (emoji) => {
+it.each(['😀', '👩‍🚀', '🇩🇪', '👍🏽'])('does not truncate a long note in the middle of %s', (emoji) => {
   for (let length = 492; length <= 500; length++) {
     const note = 'a'.repeat(length) + emoji.repeat(10);
     const text = textOf({ type: 'request.rejected', request: { ...request, note } });

@@ -1,20 +1,20 @@
 import { truncate } from '@config-guardian/values';
 import type { ToldChange, WebhookEvent } from './webhook-message';
 
-/** What people call the things that an event names by their ids. */
+/** Display names for the IDs in an event. */
 export interface ChatNames {
-  /** Null for the node itself. */
+  /** Null for the system. */
   readonly actor: string | null;
-  /** Where it happened: several projects when it was in an environment too. */
+  /** The names of the affected projects and environments. */
   readonly places: readonly string[];
 }
 
-/** More would bury a channel. */
+/** Limits that keep a message from flooding the channel. */
 const [mostShown, longestNote] = [10, 500];
 
 /**
- * What somebody wrote, as text in Slack, Mattermost and Rocket.Chat: an invisible space keeps addresses, mentions and
- * links from being recognised. None of the three needs `link_names` or another setting for that.
+ * Escapes user input for Slack, Mattermost and Rocket.Chat. A zero-width space stops URLs, mentions and links from
+ * being recognized, without relying on `link_names` or any other setting.
  */
 export const asText = (written: string): string =>
   written
@@ -28,11 +28,11 @@ export const asText = (written: string): string =>
 
 const quoted = (written: string): string => `“${asText(written)}”`;
 
-/** The text of a message that people read. */
+/** Formats an event as a human-readable chat message. */
 export function chatTextOf(event: WebhookEvent, names: ChatNames, link?: string): string {
   const note = event.request?.note;
   const end = note ? `: ${quoted(truncate(note, longestNote))}` : '.';
-  return `${sentenceOf(event, names)}${end}${link === undefined ? '' : ` <${link}|Show it in the console>`}`;
+  return `${sentenceOf(event, names)}${end}${link === undefined ? '' : ` <${link}|View in the console>`}`;
 }
 
 function sentenceOf(
@@ -49,7 +49,7 @@ function sentenceOf(
     case 'config.emergency':
       return `Emergency: ${who} ${listed(changes.map(describe))} in ${where} without approval`;
     case 'request.opened':
-      return `${who} ${request?.state === 'approved' ? 'has prepared' : 'asks for approval of'} ${what}, which changes ${keys}`;
+      return `${who} ${request?.state === 'approved' ? 'prepared' : 'requested approval for'} ${what}, which changes ${keys}`;
     case 'request.approved':
       return `${who} approved ${what}${request?.state === 'approved' ? '' : ', which needs more approvals'}`;
     case 'request.rejected':
@@ -69,7 +69,7 @@ function sentenceOf(
     case 'project.api-key-regenerated':
       return `${who} replaced the API key of ${where}`;
     case 'webhook.disabled':
-      return `A webhook of ${where} was switched off, because its receiver failed`;
+      return `A webhook of ${where} was disabled because its receiver failed`;
     case 'webhook.test':
       return `${who} tests whether messages about ${where} come here`;
     default:
@@ -89,7 +89,7 @@ function describe({ key, operation, version }: ToldChange): string {
     case 'update':
       return `changed \`${key}\` (version ${version})`;
     case 'rollback':
-      return `rolled \`${key}\` back (version ${version})`;
+      return `rolled back \`${key}\` (version ${version})`;
     case 'delete':
       return `deleted \`${key}\``;
     default:
@@ -99,7 +99,7 @@ function describe({ key, operation, version }: ToldChange): string {
 
 const list = new Intl.ListFormat('en-GB');
 
-/** Never empty: an emergency may have changed nothing. */
+/** Returns "nothing" for an empty list, because an emergency change may have changed no configs. */
 function listed(all: readonly string[]): string {
   const more = all.length - mostShown;
   if (all.length === 0) return 'nothing';

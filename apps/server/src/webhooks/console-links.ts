@@ -1,6 +1,6 @@
 import type { WebhookEvent } from './webhook-message';
 
-/** The page of the console that shows what the event is about. */
+/** Returns the URL of the console page for an event. */
 export function linkTo(publicUrl: string, event: WebhookEvent): string {
   return `${publicUrl}/console/${pageOf(event)}`;
 }

@@ -26,7 +26,7 @@ function aMachineWithWebhook(): MachineWithLog {
 }
 
 describe('a deleted webhook', () => {
-  it('is hidden with its secret and deliveries, and comes back with them at the next event', () => {
+  it('is hidden with its secret and deliveries, and resumes with the next event when restored', () => {
     const machine = aMachineWithWebhook();
     const { state } = machine;
     const delivery = { type: 'config.changed', attempts: 1, lastAttemptAt: null, lastResult: null };
@@ -41,7 +41,7 @@ describe('a deleted webhook', () => {
     for (const table of [webhooks.name, webhookSenders.name, webhookDeliveries.name])
       expect([table, ...state.of({ name: table } as typeof webhooks).all()]).toEqual([table]);
     expect(machine.refused(testWebhook, at, asAdam)).toBe('webhook-not-found');
-    // From a sender that has not heard of the deletion yet.
+    // Sent by a leader that has not seen the deletion yet.
     machine.run(noteWebhookProgress, { webhooks: [{ ...progress, position: 9 }] });
 
     const restored = machine.run(restoreWebhook, at, asAdam);
@@ -52,7 +52,7 @@ describe('a deleted webhook', () => {
     expect([...state.of(deletions).all()]).toEqual([]);
   });
 
-  it('comes back through its project, for its administrators, and only if there is room', () => {
+  it('can be restored only by project administrators, and only within the webhook limit', () => {
     const machine = aMachineWithWebhook();
     expect(machine.refused(restoreWebhook, at, asAdam)).toBe('webhook-not-found');
     machine.run(deleteWebhook, gone, asAdam);
@@ -63,7 +63,7 @@ describe('a deleted webhook', () => {
     machine.run(restoreWebhook, at, asAdam);
   });
 
-  it('is removed after a day, or with its project', () => {
+  it('is purged after a day, or with its project', () => {
     const machine = aMachineWithWebhook();
     machine.run(createWebhook, { ...at, ...hook, webhookId: 'other' }, asAdam);
     for (const webhookId of ['hook', 'other']) machine.run(deleteWebhook, { ...gone, webhookId }, asAdam);
@@ -76,7 +76,7 @@ describe('a deleted webhook', () => {
     expect(names.flatMap((name) => [...machine.state.table(name).rows()])).toEqual([]);
   });
 
-  it('is deleted for good as long as a member does not know how to bring it back', () => {
+  it('is deleted permanently while a node does not support restoring webhooks', () => {
     expect(proposable(deleteWebhook, gone, 2)).toMatchObject({ type: 'webhook.delete', version: 1 });
   });
 });

@@ -8,8 +8,8 @@ const changed = (projectId: string, key: string): WebhookEvent => ({
 });
 const request = { id: 'raise', title: 'Raise the port', state: 'published', note: null };
 
-describe('one entry of the log in a project and its environments', () => {
-  it('is an emergency with all changes, though only one of the projects is protected', () => {
+describe('mergeEvents', () => {
+  it('reports an emergency with all changes, even if only one project is protected', () => {
     const [shop, live] = [changed('shop', 'a'), changed('live', 'b')];
     const urgent: WebhookEvent = { ...live, type: 'config.emergency', request, instead: live };
     const joined = joinEvents([shop, urgent]);
@@ -21,7 +21,7 @@ describe('one entry of the log in a project and its environments', () => {
     expect(joined?.instead).toEqual({ ...shop, changes });
   });
 
-  it('is a request for all that it would change', () => {
+  it('combines the changes of a change request across projects', () => {
     const opened = (projectId: string): WebhookEvent => ({
       ...changed(projectId, 'a'),
       type: 'request.opened',
@@ -29,10 +29,10 @@ describe('one entry of the log in a project and its environments', () => {
     });
     const joined = joinEvents([opened('shop'), opened('live')]);
     expect(joined).toMatchObject({ projectId: 'shop', changes: [{ projectId: 'shop' }, { projectId: 'live' }] });
-    expect(joined).not.toHaveProperty('instead');
+    expect(joined?.instead).toBeUndefined();
   });
 
-  it('is an event without changes as it was', () => {
+  it('returns an event without changes as is', () => {
     const event: WebhookEvent = { type: 'webhook.disabled', ...at, projectId: 'live', webhookId: 'hook' };
     expect(joinEvents([event])).toBe(event);
     expect(joinEvents([])).toBeUndefined();

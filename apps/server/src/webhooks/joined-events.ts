@@ -1,13 +1,13 @@
 import type { WebhookEvent } from './webhook-message';
 
 /**
- * One entry of the log may change a project and its environments. Whoever listens to all of them gets one event, in which
- * each change says where it was made.
+ * Merges the events of a log entry that changed a project and its environments. A webhook that covers all of them gets
+ * a single event, in which each change has its own `projectId`.
  */
 export function joinEvents(events: readonly WebhookEvent[]): WebhookEvent | undefined {
   const plain = join(events.flatMap((event) => (event.request ? (event.instead ?? []) : event)));
   const specific = join(events.filter(({ request }) => request));
-  // What a published request has changed is in both.
+  // The changes of a published change request appear in both events.
   return specific ? { ...specific, ...(plain && { changes: plain.changes ?? [], instead: plain }) } : plain;
 }
 

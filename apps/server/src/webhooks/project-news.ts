@@ -4,28 +4,28 @@ import { visibleNote } from '../requests/event-notes';
 import type { ToldRequest, WebhookEvent } from './webhook-message';
 import type { EventType } from './webhook.rules';
 
-/** A range of the log, for one project. */
+/** A range of log indexes in one project. */
 export interface NewsRange {
   readonly projectId: string;
   readonly after: number;
   readonly upTo: number;
-  /** Also versions that changed nothing, which earlier releases have announced. */
+  /** Also include versions that changed nothing, which earlier releases sent events for. */
   readonly withUnchanged?: boolean;
-  /** All projects that the webhook covers; by default only this one. */
+  /** All projects that the webhook covers. Defaults to this project only. */
   readonly visible?: ReadonlySet<string>;
 }
 
 export interface HistoryPart {
-  /** In the order of the log, one for each entry. */
+  /** One event per log entry, in log order. */
   readonly events: readonly WebhookEvent[];
   /** The events are complete up to this index. */
   readonly upTo: number;
 }
 
-/** The most rows that each query reads for one part. */
+/** The row limit of each query for one batch. */
 const mostEntries = 50;
 
-/** The audited commands that are events, without their version. */
+/** Maps audited command types (without version) to webhook event types. */
 const typesOfCommands: Readonly<Record<string, EventType>> = {
   'api-key.regenerate': 'project.api-key-regenerated',
   'protection.set': 'protection.changed',
@@ -35,7 +35,7 @@ const typesOfCommands: Readonly<Record<string, EventType>> = {
   'webhook.test': 'webhook.test',
 };
 
-/** An edited request needs approval again. */
+/** An edited change request needs approval again, so it counts as opened. */
 const typesOfRequests: Readonly<Partial<Record<RequestEventType, EventType>>> = {
   ...{ opened: 'request.opened', edited: 'request.opened', approved: 'request.approved' },
   ...{ rejected: 'request.rejected', published: 'request.published', failed: 'request.failed' },
@@ -43,8 +43,8 @@ const typesOfRequests: Readonly<Partial<Record<RequestEventType, EventType>>> = 
 };
 
 /**
- * One row for each entry that changed configs of the project, however many and by whatever command. Versions with the
- * value and schema of the one before are left out, unless $4 asks for all.
+ * Returns one row per log entry that changed configs in the project. Versions with the same content and schema as their
+ * predecessor are omitted unless $4 is true.
  */
 const changedConfigs = `
   SELECT r.mod_index, min(r.created_at) AS at, min(r.created_by) AS actor_id, json_agg(
@@ -56,7 +56,7 @@ const changedConfigs = `
     AND ($4 OR b.version IS NULL OR b.schema_id <> r.schema_id OR b.content IS DISTINCT FROM r.content)
   GROUP BY r.mod_index ORDER BY r.mod_index LIMIT ${mostEntries}`;
 
-/** The first value of a secret is not a rotation, and lifting a protection is an event only if one was set. */
+/** Creating a secret is not a rotation, and lifting protection is an event only if the project was protected. */
 const audited = `
   SELECT index, at, actor_id, split_part(command, '@', 1) AS command, subject_id, summary, version_after
   FROM audit_records a WHERE project_id = $1 AND index > $2 AND index <= $3
@@ -69,7 +69,7 @@ const audited = `
     ) LIKE 'protection.set@%')
   ORDER BY index LIMIT ${mostEntries}`;
 
-/** With what a request would change as long as it is not published. */
+/** Returns change request events, with the changes that the change request proposed at that time. */
 const ofRequests = `
   SELECT e.index, e.at, e.actor_id, e.type, e.request_id, e.title, e.state, e.note, (
     SELECT json_agg(
@@ -106,13 +106,13 @@ interface RequestRow extends ToldRequest {
   readonly wanted: WebhookEvent['changes'] | null;
 }
 
-/** Reads the next events of a project. */
+/** Reads the next batch of a project's events. */
 export async function newsOf(
   transaction: EntityManager,
   { projectId, after, upTo, withUnchanged = false, visible = new Set([projectId]) }: NewsRange,
 ): Promise<HistoryPart> {
   let end = upTo;
-  /** If a query stopped at its limit, the next ones must not go beyond that index. */
+  /** If a query hits its limit, the following queries must not read past its last index. */
   const read = async <Row>(
     query: string,
     indexOf: (row: Row) => string,
@@ -146,7 +146,9 @@ export async function newsOf(
   return { events: complete.sort((a, b) => a.index - b.index), upTo: end };
 }
 
-/** The audit summary is the only history of a protection. It is part of the hash chain, so its format is frozen. */
+/**
+ * The audit summary is the only history of protection settings. It is part of the hash chain, so its format is frozen.
+ */
 const protectionSummary = /^protect project: (\d+) approvals, undo for (\d+) hours, emergencies by (\w+)$/;
 
 function detailsOf(type: EventType, row: AuditedRow): Pick<WebhookEvent, 'webhookId' | 'protection' | 'secret'> {
@@ -157,7 +159,7 @@ function detailsOf(type: EventType, row: AuditedRow): Pick<WebhookEvent, 'webhoo
   return { protection: { approvals: Number(approvals), undoHours: Number(undoHours), emergency } };
 }
 
-/** Whoever does not subscribe to requests is told only of the configs that were changed with it. */
+/** Webhooks that do not subscribe to change request events get the plain `config.changed` event instead. */
 function eventOf(row: RequestRow, projectId: string, changed: WebhookEvent | undefined): WebhookEvent {
   const { index, at, actor_id: actorId, request_id: id, title, state, note, wanted } = row;
   const type = typesOfRequests[row.type] as EventType;

@@ -2,7 +2,7 @@ import { pauseFrom } from './retries.rules';
 
 const [second, minute, hour] = [1_000, 60_000, 3_600_000];
 
-describe('how long a receiver wants to be left alone', () => {
+describe('parseRetryAfter', () => {
   it.each([
     ['60', minute],
     [' 5 ', 5 * second],
@@ -17,13 +17,13 @@ describe('how long a receiver wants to be left alone', () => {
     ['-5', undefined],
     ['1.5', undefined],
     ['', undefined],
-  ])('is, with Retry-After %j, %s ms', (after, pause) => {
+  ])('parses %j as %s ms', (after, pause) => {
     const headers = { 'retry-after': after, date: 'Tue, 01 Dec 2026 12:00:00 GMT' };
     for (const statusCode of [429, 503]) expect(pauseFrom({ statusCode, headers }, 0)).toBe(pause);
     for (const statusCode of [200, 301, 500]) expect(pauseFrom({ statusCode, headers }, 0)).toBeUndefined();
   });
 
-  it('is counted from now if the receiver does not tell its time', () => {
+  it('measures from the local clock if the response has no Date header', () => {
     const now = Date.UTC(2026, 11, 1, 12);
     const headers = { 'retry-after': 'Tue, 01 Dec 2026 12:10:00 GMT' };
     expect(pauseFrom({ statusCode: 429, headers }, now)).toBe(10 * minute);

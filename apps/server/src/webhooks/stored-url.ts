@@ -2,8 +2,8 @@ import type { Ciphertext, EncryptedColumn } from '../consensus/encrypted-column'
 import type { WebhookEntity } from './webhook.entity';
 import { webhooks } from './webhooks.table';
 
-// An encrypted URL is stored in the `url` column as `ORIGIN/#CIPHERTEXT`. Users cannot register a URL with a fragment, so the
-// form is unambiguous, and the released commands, which copy the URL and audit its host, handle it unchanged.
+// An encrypted URL is stored in the `url` column as `ORIGIN/#CIPHERTEXT`. Users cannot register a URL with a fragment,
+// so this format is unambiguous. It also works unchanged with released commands, which copy the URL and audit its host.
 
 export type StoredUrl = Pick<WebhookEntity, 'id' | 'url'>;
 
@@ -12,7 +12,7 @@ export const purposeOf = (webhookId: string): string => JSON.stringify(['webhook
 
 export const withFragment = (url: string, fragment: string): string => `${new URL(url).origin}/#${fragment}`;
 
-/** Undefined for a URL in plain text. */
+/** Returns undefined for a plaintext URL. */
 export function ciphertextOf({ id, url }: StoredUrl): Ciphertext | undefined {
   const [, sealed] = /^[^#]*#(.+)$/.exec(url) ?? [];
   return sealed === undefined ? undefined : { sealed, purpose: purposeOf(id) };

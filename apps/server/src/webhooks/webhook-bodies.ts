@@ -13,7 +13,7 @@ import type { WebhookEvent } from './webhook-message';
 import { bodyOf } from './webhook-message';
 import type { WebhookRow } from './webhook.rules';
 
-/** Writes the messages in the format that a webhook wants. */
+/** Builds message bodies in each webhook's format. */
 @Injectable()
 export class WebhookBodies {
   constructor(
@@ -26,7 +26,7 @@ export class WebhookBodies {
     const link = publicUrl === null ? undefined : linkTo(publicUrl, event);
     if (format !== 'slack') return bodyOf(event, link);
     const { state } = this.consensus;
-    // Whoever reads the channel may know of no address.
+    // Chat readers are anonymous, so do not reveal the full email address.
     const actor = actorName(state, { actorId: null }, event.actorId, []);
     const { actorId, projectId, changes = [] } = event;
     const places = new Set(changes.map((change) => change.projectId ?? projectId));

@@ -40,7 +40,7 @@ const progress = (position: number, deliveries: WebhookProgress['deliveries'] = 
 const numbers = (from: number, count: number): readonly number[] => Array.from({ length: count }, (_, n) => from + n);
 
 describe('a webhook', () => {
-  it('is told of what comes after it, and its secret is in no result and no record', () => {
+  it('starts at its creation index, and keeps its secret out of results and audit records', () => {
     const machine = aMachineWithMembers(webhooksFeature);
     const { outcome, changes } = machine.append(createWebhook, hook, asAdam);
     expect(outcome).toMatchObject({ status: 'applied', result: { id: 'hook', createdBy: 'adam' } });
@@ -55,7 +55,7 @@ describe('a webhook', () => {
   it.each([
     ['edith', 'forbidden'],
     ['stan', 'project-not-found'],
-  ])('is none of the business of %s', (actor, code) => {
+  ])('cannot be managed by %s', (actor, code) => {
     const machine = aMachineWithWebhook();
     const ifMatch = null;
     expect(machine.refused(createWebhook, { ...hook, webhookId: 'other' }, { actor })).toBe(code);
@@ -66,7 +66,7 @@ describe('a webhook', () => {
     expect(machine.refused(deleteWebhook, { ...at, ifMatch }, { actor })).toBe(code);
   });
 
-  it('is not found through another project, and goes with its own', () => {
+  it('is not found through another project, and is deleted with its own', () => {
     const machine = aMachineWithWebhook();
     aProject(machine, 'other');
     expect(machine.refused(testWebhook, { ...at, projectId: 'other' }, asRoot)).toBe('webhook-not-found');
@@ -76,14 +76,14 @@ describe('a webhook', () => {
     expect(deliveriesOf(machine.state, 'hook')).toEqual([]);
   });
 
-  it(`is one of ${mostWebhooks} in its project at most`, () => {
+  it(`counts toward a limit of ${mostWebhooks} per project`, () => {
     const machine = aMachineWithWebhook();
     for (const n of numbers(1, mostWebhooks - 1))
       machine.run(createWebhook, { ...hook, webhookId: `hook ${n}` }, asAdam);
     expect(machine.refused(createWebhook, { ...hook, webhookId: 'more' }, asAdam)).toBe('too-many-webhooks');
   });
 
-  it('signs with the replaced secret for a day after the entry that replaced it', () => {
+  it('keeps signing with the previous secret for a day after a rotation', () => {
     const machine = aMachineWithWebhook();
     const { position } = senderOf(machine) ?? {};
     machine.run(rotateWebhookSecret, { ...at, secret: 'the second', ifMatch: null }, asAdam);
@@ -93,7 +93,7 @@ describe('a webhook', () => {
     });
   });
 
-  it('is silent when it was restored without its secret, and begins from now with another', () => {
+  it('is disabled after a restore from a backup, until its secret is rotated', () => {
     const machine = aMachineWithWebhook();
     const restored = aMachineWithMembers(webhooksFeature);
     for (const row of machine.state.of(webhooks).all()) restored.state.load('webhooks', row);
@@ -108,7 +108,7 @@ describe('a webhook', () => {
     expect(view()).toMatchObject({ enabled: true, disabledReason: null });
   });
 
-  it('is disabled once for one reason, and enabled by whoever mends it', () => {
+  it('keeps the first reason it was disabled for until it is enabled again', () => {
     const machine = aMachineWithWebhook();
     const { changes } = machine.append(disableWebhook, { ...at, reason: 'failing' });
     const record = changes.find(({ table }) => table.name === 'audit_records')?.after;
@@ -121,10 +121,10 @@ describe('a webhook', () => {
   });
 });
 
-describe('the format of a webhook', () => {
+describe('the webhook format', () => {
   const formatOf = ({ state }: MachineWithLog) => viewOf(state, state.of(webhooks).get('hook')!).format;
 
-  it('is that of Standard Webhooks, until somebody wants another', () => {
+  it('defaults to Standard Webhooks and can be changed', () => {
     const machine = aMachineWithWebhook();
     const update = (more: object) => machine.run(updateWebhook, { ...at, ifMatch: null, ...more }, asAdam);
     expect(formatOf(machine)).toBe('standard');
@@ -136,7 +136,7 @@ describe('the format of a webhook', () => {
     expect(machine.state.of(webhooks).get('chat')).toMatchObject({ format: 'slack' });
   });
 
-  it('is refused while a member of the cluster would send another', () => {
+  it('cannot be slack while an older node is in the cluster', () => {
     const wanted = { ...hook, format: 'slack' } as const;
     expect(() => proposable(createWebhook, wanted, 2)).toThrow(expect.objectContaining({ code: 'cluster-upgrading' }));
     const older = { type: 'webhook.create', version: 1, payload: hook };
@@ -145,8 +145,8 @@ describe('the format of a webhook', () => {
   });
 });
 
-describe('the progress of a webhook', () => {
-  it('leaves no audit record, and the chain goes on after it', () => {
+describe('webhook progress', () => {
+  it('writes no audit record and does not break the hash chain', () => {
     const machine = aMachineWithWebhook();
     const { auditHead } = machine.machine.position;
     const { changes } = machine.append(noteWebhookProgress, progress(50, [delivery(40, true)]));
@@ -158,14 +158,14 @@ describe('the progress of a webhook', () => {
     expect(machine.machine.position.auditHead.index).toBe(machine.index);
   });
 
-  it('never goes back, whoever tells of it late', () => {
+  it('never moves backward on a late report', () => {
     const machine = aMachineWithWebhook();
     machine.run(noteWebhookProgress, progress(50));
     machine.run(noteWebhookProgress, progress(40, [delivery(39, false)]));
     expect(senderOf(machine)).toMatchObject({ position: 50 });
   });
 
-  it('keeps what waits and the last hundred that got through', () => {
+  it('keeps pending deliveries and the last hundred successful ones', () => {
     const machine = aMachineWithWebhook();
     machine.run(
       noteWebhookProgress,
@@ -174,7 +174,7 @@ describe('the progress of a webhook', () => {
     expect(deliveriesOf(machine.state, 'hook').map(({ index }) => index)).toEqual([1, ...numbers(52, 100)]);
   });
 
-  it(`lets a test wait only where fewer than ${mostWaiting} do`, () => {
+  it(`rejects tests and new redeliveries while ${mostWaiting} deliveries are pending`, () => {
     const machine = aMachineWithWebhook();
     const waiting = numbers(1, mostWaiting).map((n) => delivery(n, true));
     machine.run(noteWebhookProgress, progress(200, [...waiting, delivery(150, false)]));
@@ -186,7 +186,7 @@ describe('the progress of a webhook', () => {
     expect(machine.run(redeliverWebhook, { ...at, index: 7 }, asAdam)).toMatchObject({ attempts: 0 });
   });
 
-  it('is left out of the state hash, so that a copy without it is the same state', () => {
+  it('is excluded from the state hash, so a copy without it has the same hash', () => {
     const machine = aMachineWithWebhook();
     const { rowHash } = machine.machine.position;
     machine.run(noteWebhookProgress, progress(50, [delivery(40, true)]));

@@ -17,7 +17,10 @@ import { WebhookUrls } from './webhook-urls';
 import { deliveriesOf, isWaiting, pauseOf, requireWebhook, viewOf } from './webhook.rules';
 import type { WebhookDeliveryDto, WebhookMessageDto } from './webhooks.dto';
 
-/** Lists and repeats deliveries. The leader records them in the log at most ten seconds late. */
+/**
+ * Lists and redelivers webhook deliveries. The data lags by up to ten seconds, because the leader records it in
+ * batches.
+ */
 @Injectable()
 export class WebhookDeliveries {
   constructor(
@@ -37,13 +40,13 @@ export class WebhookDeliveries {
     return toPage(
       newestFirst,
       { limit, maxBytes: Infinity },
-      // A disabled webhook keeps its waiting deliveries, but does not attempt them.
+      // A disabled webhook keeps its pending deliveries, but does not attempt them.
       (delivery) => ({ ...this.#present(delivery), ...(!enabled && { nextAttemptAt: null }) }),
       ({ index }) => [index],
     );
   }
 
-  /** With the request that is sent. */
+  /** Returns a delivery with its URL and request body. */
   async get(
     projectId: string,
     webhookId: string,
@@ -74,18 +77,18 @@ export class WebhookDeliveries {
     const { state } = this.consensus;
     const scope = scopeOf(state, requireWebhook(state, projectId, webhookId));
     const { index, type } = this.#find(webhookId, deliveryId);
-    // The caller may have pointed the webhook at their own receiver since.
+    // Check visibility, because the caller may have pointed the webhook at their own receiver in the meantime.
     const event = scope.environmentIds.length > 0 ? await this.history.at(scope, { index, type }) : undefined;
     if (event) this.#requireVisible(event, context);
     const { result } = await this.consensus.execute(redeliverWebhook, { projectId, webhookId, index }, context);
     return this.#present(result);
   }
 
-  /** An admin of a project may have no role in one of its environments. */
+  /** A project administrator may have no role in some of the project's environments. */
   #requireVisible({ projectId, changes = [] }: WebhookEvent, context: RequestContext): void {
     const roleIn = roleFinder(this.consensus.state, context);
     if ([projectId, ...changes.flatMap((change) => change.projectId ?? [])].some((id) => roleIn(id) === null))
-      reject('forbidden', 'This message is about an environment in which you have no role.');
+      reject('forbidden', 'This delivery concerns an environment in which you have no role.');
   }
 
   #find(webhookId: string, deliveryId: string): WebhookDeliveryEntity {

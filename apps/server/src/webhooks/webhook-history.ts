@@ -11,14 +11,14 @@ import type { WebhookScope } from './webhook-scope.rules';
 
 const timeoutMs = 10_000;
 
-/** Finds the projects with new events in one query, because most have none. */
+/** Finds the projects with new events in a single query, because most have none. */
 const withNews = `
   SELECT place FROM unnest($1::text[], $2::bigint[]) WITH ORDINALITY AS wanted (project_id, after, place)
   WHERE EXISTS (SELECT FROM config_revisions r WHERE r.project_id = wanted.project_id AND r.mod_index > wanted.after)
     OR EXISTS (SELECT FROM audit_records a WHERE a.project_id = wanted.project_id AND a.index > wanted.after)
     OR EXISTS (SELECT FROM request_events e WHERE e.project_id = wanted.project_id AND e.index > wanted.after)`;
 
-/** The state has no row of an environment that cannot come back, but its last events may still have to be told. */
+/** A purged environment has no row in the state, but its last events may still need to be delivered. */
 const removedEnvironments = `
   SELECT place, subject_id FROM unnest($1::text[], $2::bigint[]) WITH ORDINALITY AS wanted (project_id, after, place)
   CROSS JOIN LATERAL (
@@ -31,12 +31,15 @@ export interface HistoryRange extends Omit<NewsRange, 'projectId'> {
   readonly scope: WebhookScope;
 }
 
-/** Reads events from revisions, audit records and requests, which exist anyway, so webhooks cost a write nothing. */
+/**
+ * Derives events from revisions, audit records and change request history. These are stored anyway, so webhooks add no
+ * cost to a write.
+ */
 @Injectable()
 export class WebhookHistory {
   constructor(private readonly history: History) {}
 
-  /** Reads the next events of each range. */
+  /** Reads the next batch of events for each range. */
   read(ranges: readonly HistoryRange[]): Promise<readonly HistoryPart[]> {
     const newest = Math.max(...ranges.map(({ upTo }) => upTo));
     return this.history.at(newest, Deadline.after(timeoutMs), async (transaction) => {
@@ -57,13 +60,13 @@ export class WebhookHistory {
     });
   }
 
-  /** Reads an event again, as it was told. */
+  /** Reads an event again in the form in which it was delivered. */
   async at(
     scope: WebhookScope,
     { index, type }: Pick<WebhookEvent, 'index'> & { readonly type: string },
   ): Promise<WebhookEvent | undefined> {
     const range = { after: index - 1, upTo: index, withUnchanged: type === 'config.changed' };
-    // The webhook may have been told of its environments until somebody changed that.
+    // The webhook may have included environments at the time, even if it no longer does.
     for (const one of [scope, { ...scope, environmentsSince: 0 }]) {
       const [part] = await this.read([{ ...range, scope: one }]);
       const told = eventFor(part?.events[0], (event) => event.type === type);
@@ -74,13 +77,13 @@ export class WebhookHistory {
 }
 
 interface Wanted {
-  /** One for each project. */
+  /** One range per project. */
   readonly ranges: readonly NewsRange[];
-  /** Whether the webhook is told of environments too. */
+  /** Whether the webhook includes environments, whose events are merged. */
   readonly isJoined: boolean;
 }
 
-/** What happened before the environments belonged to the webhook is read first, without them. */
+/** Events from before the webhook included environments are read first, for the project alone. */
 const includesEnvironments = ({ scope: { environmentsSince = Infinity }, after }: HistoryRange): boolean =>
   after >= environmentsSince;
 

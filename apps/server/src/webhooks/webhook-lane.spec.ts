@@ -12,16 +12,16 @@ const [second, minute, hour] = [1_000, 60_000, 3_600_000];
 const begin = Date.UTC(2026, 5, 1);
 const partLength = 50;
 
-/** A history that grows, a receiver, and a clock that goes on when the test says so. */
+/** A test harness with a growing event history, a mock receiver and a manual clock. */
 class Receiver {
   now = begin;
   newest = 0;
   result: (index: number) => string | Promise<string> = () => '200';
-  /** How long it wants to be left alone when it answers 429. */
+  /** The Retry-After that the receiver sends with a 429. */
   pauseMs = minute;
   readonly attempts: { readonly index: number; readonly at: number }[] = [];
   readonly accepted = new Set<number>();
-  /** What the log knows, and a next leader begins with. */
+  /** The progress recorded in the log, which the next leader starts from. */
   stored: Pick<WebhookProgress, 'position' | 'failingSince' | 'pausedUntil'> = { position: 0, failingSince: null };
   readonly rows = new Map<number, WebhookDeliveryEntity>();
   #lane = this.#open();
@@ -34,7 +34,7 @@ class Receiver {
     return this.attempts.map(({ index }) => index);
   }
 
-  /** What the leader does in each of its rounds, and all that comes of it at once. */
+  /** Runs one round of the leader's task, and lets the resulting work settle. */
   async round(): Promise<void> {
     const lane = this.#lane;
     lane.work();
@@ -47,7 +47,7 @@ class Receiver {
     await this.round();
   }
 
-  /** As the applier does it. */
+  /** Records the progress, as applying the command would. */
   note(): WebhookProgress | undefined {
     const progress = this.#lane.progress();
     if (!progress) return undefined;
@@ -59,7 +59,7 @@ class Receiver {
     return progress;
   }
 
-  /** The node that led is no more, and with it all that the log did not know. */
+  /** Simulates a leader change, which loses everything that is not in the log. */
   die(): void {
     this.#lane = this.#open();
   }
@@ -97,18 +97,18 @@ const eventAt = (index: number): WebhookEvent => ({
 });
 const upTo = (count: number): readonly number[] => Array.from({ length: count }, (_, n) => n + 1);
 
-describe('the lane of a webhook', () => {
-  it('sends everything once and in order, however much there is', async () => {
+describe('DeliveryQueue', () => {
+  it('delivers every event once and in order, across batches', async () => {
     const receiver = new Receiver();
     receiver.newest = 175;
     while (receiver.accepted.size < 175) await receiver.round();
     expect(receiver.indexes).toEqual(upTo(175));
-    // Of what got through at once the log is told the last hundred.
+    // Only the last hundred first-attempt successes are recorded.
     expect(receiver.note()).toMatchObject({ position: 175, deliveries: { length: 100 } });
     expect(receiver.note()).toBeUndefined();
   });
 
-  it('tries again after the times of Standard Webhooks, while others go on', async () => {
+  it('retries on the Standard Webhooks schedule without blocking other events', async () => {
     const receiver = new Receiver();
     receiver.newest = 1;
     receiver.result = (index) => (index === 1 ? '500' : '200');
@@ -136,7 +136,7 @@ describe('the lane of a webhook', () => {
     expect(receiver.attempts).toHaveLength(12);
   });
 
-  it('leaves a receiver alone for as long as it wants, also with another leader, and then goes on in order', async () => {
+  it('honors Retry-After across a leader change, and then continues in order', async () => {
     const receiver = new Receiver();
     receiver.newest = 5;
     receiver.result = (index) => (index === 3 ? '429' : '200');
@@ -158,7 +158,7 @@ describe('the lane of a webhook', () => {
     expect(receiver.attempts[3]?.at).toBeGreaterThanOrEqual(begin + minute);
   });
 
-  it('keeps the order when the same message is refused again, and asks once each time', async () => {
+  it('keeps the order if the same message is throttled repeatedly, with one attempt per pause', async () => {
     const receiver = new Receiver();
     receiver.newest = 3;
     receiver.result = () => '429';
@@ -174,7 +174,7 @@ describe('the lane of a webhook', () => {
     expect(receiver.indexes.slice(6)).toEqual([1, 2, 3]);
   });
 
-  it('asks at once, and in order, when the webhook is changed in a pause', async () => {
+  it('retries immediately and in order if the webhook is updated during a pause', async () => {
     const receiver = new Receiver();
     receiver.newest = 3;
     receiver.pauseMs = 24 * hour;
@@ -187,7 +187,7 @@ describe('the lane of a webhook', () => {
     expect(receiver.indexes).toEqual([1, 1, 2, 3]);
   });
 
-  it('is disabled after five days in which nothing got through, and not before', async () => {
+  it('disables the webhook after five days without a successful delivery, and no earlier', async () => {
     const receiver = new Receiver();
     receiver.newest = 3;
     receiver.result = () => 'timeout';
@@ -204,7 +204,7 @@ describe('the lane of a webhook', () => {
     expect([receiver.lane.verdict, receiver.attempts.length > length]).toEqual([undefined, true]);
   });
 
-  it('ends at once with 410', async () => {
+  it('disables the webhook immediately on 410', async () => {
     const receiver = new Receiver();
     receiver.newest = 3;
     receiver.result = () => '410';
@@ -212,7 +212,7 @@ describe('the lane of a webhook', () => {
     expect([receiver.lane.verdict, receiver.indexes]).toEqual(['gone', [1]]);
   });
 
-  it(`holds ${mostWaiting} deliveries and a part of the history for a receiver that is away for a week`, async () => {
+  it(`holds only ${mostWaiting} deliveries and one batch while the receiver is down for a week`, async () => {
     const receiver = new Receiver();
     receiver.result = () => 'ECONNREFUSED';
     const sizes = new Set<number>();
@@ -234,7 +234,7 @@ describe('the lane of a webhook', () => {
     expect(first).toEqual(upTo(receiver.newest));
   }, 600_000);
 
-  it('loses nothing when the leader dies at any moment, and makes every first attempt in order', async () => {
+  it('loses no event if the leader fails at any point, and makes first attempts in order', async () => {
     const step = fc.constantFrom(
       'write',
       'write',
@@ -246,14 +246,14 @@ describe('the lane of a webhook', () => {
       'later',
       'fail',
       'busy',
-      'mend',
+      'recover',
     );
     const run = async (steps: readonly string[]): Promise<void> => {
       const receiver = new Receiver();
       let isFailing = false;
       let isBusy = false;
       receiver.result = async (index) => {
-        // An answer may take a while, in which the leader dies.
+        // Some responses are slow, so that the leader can fail while one is in flight.
         if (index % 3 === 0) for (let turns = 0; turns < 7; turns += 1) await turn();
         if (isBusy && index % 5 !== 0) return '429';
         return isFailing && index % 4 !== 0 ? '503' : '200';
@@ -266,7 +266,7 @@ describe('the lane of a webhook', () => {
         if (what === 'later') await receiver.roundAfter(10 * second);
         if (what === 'fail') isFailing = true;
         if (what === 'busy') isBusy = true;
-        if (what === 'mend') isFailing = isBusy = false;
+        if (what === 'recover') isFailing = isBusy = false;
       }
       isFailing = isBusy = false;
       for (let rounds = 0; receiver.accepted.size < receiver.newest; rounds += 1) {

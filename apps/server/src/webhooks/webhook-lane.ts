@@ -10,36 +10,34 @@ import { isWaiting, mostDelivered, mostWaiting } from './webhook.rules';
 
 type Delivery = WebhookProgress['deliveries'][number];
 
-/** What a lane needs from the sender. */
+/** The dependencies that a queue gets from the sender. */
 export interface LaneContext {
-  /** Whether to continue: false when another node leads, or the webhook was disabled or deleted. */
+  /** False once another node is the leader, or the webhook has been disabled or deleted. */
   isWanted(): boolean;
-  /** What the webhook wants to be told of this; undefined for nothing. */
+  /** Returns the variant of the event that the webhook subscribes to, if any. */
   eventFor(event: WebhookEvent): WebhookEvent | undefined;
   post(event: WebhookEvent): Promise<AttemptAnswer>;
-  /** Reads an event again, as it was told. */
+  /** Reads an event again in the form in which it was delivered. */
   find(delivery: Pick<Delivery, 'index' | 'type'>): Promise<WebhookEvent | undefined>;
-  /** Called when the lane can take more events. */
+  /** Called when the queue can take more events. */
   onRoom(): void;
-  /** In milliseconds since the epoch. */
+  /** Milliseconds since the epoch. */
   now(): number;
-  /** From 0 to 1. */
+  /** A random number between 0 and 1. */
   chance(): number;
 }
 
-/** How far the recorded position may lag behind while there is nothing to send: a new leader reads that part again. */
+/** How far the recorded position may lag while there is nothing to send. A new leader rereads that range. */
 const quietEntries = 10_000;
 
-/** A shorter pause need not outlive this leader, because the next one takes as long to begin. */
+/** A shorter pause is not worth recording, because a leader change takes about as long. */
 const shortPauseMs = 2_000;
 
 /**
- * Sends the events of one webhook, on the leader. First attempts are made one after the other, in the order of the log.
- * Failed deliveries wait separately for their next attempt. Holds only a part of the history, however far behind the
- * receiver is.
- *
- * While the receiver wants to be left alone, nothing is sent. After that, what was refused or became due in the pause
- * comes first, so the order is kept.
+ * Delivers one webhook's events on the leader. First attempts are made sequentially, in log order. Failed deliveries
+ * wait separately for their retry. Only one batch of events is held in memory, however far behind the receiver is.
+ * Nothing is sent during a Retry-After pause. Afterwards, deliveries that were throttled or became due during the pause
+ * go first, which preserves the order.
  */
 export class WebhookLane {
   #changeIndex: number;
@@ -48,11 +46,11 @@ export class WebhookLane {
   #pausedUntil: string | null;
   #verdict: 'gone' | 'failing' | undefined;
   #queue: WebhookEvent[] = [];
-  /** The index up to which the history was read. */
+  /** The index up to which the history has been read. */
   #cursor: number;
   #hasMore = false;
   readonly #waiting = new Map<number, Delivery>();
-  /** Attempts that are not recorded in the log yet. For those that succeeded at once, the last ones are enough. */
+  /** Attempts not yet recorded in the log. Only the most recent first-attempt successes are kept. */
   readonly #repeated = new Map<number, Delivery>();
   #delivered: Delivery[] = [];
   #noted: Pick<WebhookProgress, 'position' | 'failingSince' | 'pausedUntil'>;
@@ -76,7 +74,7 @@ export class WebhookLane {
     for (const delivery of deliveries) if (isWaiting(delivery)) this.ask(delivery);
   }
 
-  /** Why the webhook has to be disabled. */
+  /** Why the webhook must be disabled, if it must. */
   get verdict(): 'gone' | 'failing' | undefined {
     return this.#verdict;
   }
@@ -85,13 +83,13 @@ export class WebhookLane {
     return this.#failingSince !== null;
   }
 
-  /** Whether the next leader has to know of a pause that the log does not know yet. */
+  /** Whether there is an unrecorded pause that the next leader needs to know about. */
   get hasNewPause(): boolean {
     const { pausedUntil } = this.#noted;
     return this.#pausedUntil !== pausedUntil && this.#pauseEndsAt - this.context.now() > shortPauseMs;
   }
 
-  /** The index after which to read more events; undefined while there are enough. */
+  /** The index after which to read more events, or undefined if the queue has enough. */
   get wantsAfter(): number | undefined {
     return this.#queue.length === 0 && this.#waiting.size < mostWaiting ? this.#cursor : undefined;
   }
@@ -103,12 +101,12 @@ export class WebhookLane {
     this.work();
   }
 
-  /** Schedules a delivery that a user requested, or that was waiting when this node became leader. */
+  /** Schedules a delivery that a user requested, or that was pending when this node became the leader. */
   ask({ index, type, attempts, lastAttemptAt, lastResult, nextAttemptAt }: WebhookDeliveryEntity): void {
     this.#waiting.set(index, { index, type, attempts, lastAttemptAt, lastResult, nextAttemptAt });
   }
 
-  /** Forgets the failures of the receiver when the webhook was changed, because that may have fixed it. */
+  /** Resets the failure state if the webhook was updated, because the update may have fixed it. */
   follow(changeIndex: number): void {
     if (changeIndex === this.#changeIndex) return;
     this.#changeIndex = changeIndex;
@@ -123,7 +121,7 @@ export class WebhookLane {
     if (!this.#busy.again) void this.#sendAgain();
   }
 
-  /** Returns what has to be recorded in the log; undefined if that can wait. */
+  /** Returns the progress to record in the log, or undefined if that can wait. */
   progress(): WebhookProgress | undefined {
     const deliveries = [...this.#delivered, ...this.#repeated.values()];
     const [position, failingSince, pausedUntil] = [this.#position, this.#failingSince, this.#pausedUntil];
@@ -132,7 +130,7 @@ export class WebhookLane {
     return { webhookId: this.webhook.id, position, failingSince, pausedUntil, deliveries };
   }
 
-  /** The progress was recorded in the log. */
+  /** Called after the progress has been recorded in the log. */
   note({ position, failingSince, pausedUntil, deliveries }: WebhookProgress): void {
     this.#noted = { position, failingSince, pausedUntil };
     const known = new Set(deliveries);
@@ -149,13 +147,13 @@ export class WebhookLane {
     return this.#pausedUntil === null ? -Infinity : Date.parse(this.#pausedUntil);
   }
 
-  /** Whether something that had to wait for the end of the pause was not sent since. */
+  /** Whether any delivery that was held back by the pause is still unsent. */
   get #isCatchingUp(): boolean {
     const end = this.#pausedUntil;
     return end !== null && [...this.#waiting.values()].some(({ nextAttemptAt }) => (nextAttemptAt ?? '') <= end);
   }
 
-  /** What waited for the end is due now, and still comes first. */
+  /** Ends the pause early. Deliveries that it held back become due now and still go first. */
   #endPause(): void {
     const [end, now] = [this.#pausedUntil, new Date(this.context.now()).toISOString()];
     if (end === null || end <= now) return;
@@ -191,7 +189,7 @@ export class WebhookLane {
     this.#busy.again = true;
     for (let due = this.#due(); due && this.#isOn; due = this.#due()) {
       const event = await this.context.find(due).catch(() => undefined);
-      // The database is away: the next round tries again.
+      // The database is unavailable. The next round retries.
       if (!event) break;
       this.#repeated.set(due.index, this.#recordAttempt(due, await this.context.post(event)));
     }
@@ -206,7 +204,7 @@ export class WebhookLane {
     return first;
   }
 
-  /** Evaluates the result of an attempt. */
+  /** Updates the failure state and retry schedule from the result of an attempt. */
   #recordAttempt(
     { index, type, attempts: before }: Pick<Delivery, 'index' | 'type' | 'attempts'>,
     { result, pauseMs, durationMs }: AttemptAnswer,

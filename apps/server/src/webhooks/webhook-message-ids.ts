@@ -4,8 +4,7 @@ import { formerClusters } from '../consensus/succession/former-clusters.table';
 import { messageIdOf } from './webhook-message';
 
 /**
- * Creates the ids of messages. An id is the same for each attempt, even if the cluster was recovered in between and has
- * another id.
+ * Builds message IDs. An ID stays the same across attempts, even if a recovery gave the cluster a new ID in between.
  */
 @Injectable()
 export class WebhookMessageIds {
@@ -15,7 +14,7 @@ export class WebhookMessageIds {
     return messageIdOf(this.#clusterOf(index), webhookId, index);
   }
 
-  /** The cluster whose log contains the index. */
+  /** Returns the ID that the cluster had when this index was written. */
   #clusterOf(index: number): string {
     const formers = [...this.consensus.state.of(formerClusters).all()].sort((a, b) => a.nextIndex - b.nextIndex);
     return formers.find(({ nextIndex }) => index < nextIndex)?.clusterId ?? this.consensus.status().clusterId;

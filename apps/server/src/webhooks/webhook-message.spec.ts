@@ -7,11 +7,11 @@ const event: WebhookEvent = {
   changes: [{ key: 'app', operation: 'update', version: 3 }],
 };
 
-describe('a message', () => {
+describe('a webhook message', () => {
   const id = messageIdOf('cluster-1', 'hook', 42);
   const body = bodyOf(event);
 
-  it('is verified by the library of Standard Webhooks with each of its secrets, and with no other', () => {
+  it('passes Standard Webhooks verification with each of its secrets, and with no other', () => {
     const secrets = [mintSecret(), mintSecret()];
     const headers = signHeaders(id, body, secrets, Date.now());
     const verify = (secret: string, text = body) => new Webhook(secret).verify(text, headers);
@@ -21,7 +21,7 @@ describe('a message', () => {
     expect(headers['webhook-signature']).toMatch(/^v1,\S{44} v1,\S{44}$/);
   });
 
-  it('is the signature that the specification shows', () => {
+  it('matches the example signature in the specification', () => {
     const headers = signHeaders(
       'msg_p5jXN8AQM9LWM0D4loKWxJek',
       '{"test": 2432232314}',
@@ -31,7 +31,7 @@ describe('a message', () => {
     expect(headers['webhook-signature']).toBe('v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE=');
   });
 
-  it('says what changed, by whom and where, and nothing of the content', () => {
+  it('contains the changed keys, actor and project, but no content', () => {
     expect(JSON.parse(body)).toEqual({
       type: 'config.changed',
       timestamp: '2026-06-01T12:00:00.000Z',
@@ -41,19 +41,19 @@ describe('a message', () => {
   });
 });
 
-describe('an entry of the log that published a request', () => {
+describe('a log entry that published a change request', () => {
   const request = { id: 'raise', title: 'Raise the port', state: 'published', note: null };
   const published: WebhookEvent = { ...event, type: 'request.published', request, instead: event };
   const told = (...types: readonly string[]) => eventFor(published, ({ type }) => types.includes(type));
 
-  it('is told once, as the most specific event that the webhook wants', () => {
+  it('is delivered once, as the most specific event that the webhook subscribes to', () => {
     expect(told('config.changed', 'request.published')).toBe(published);
     expect(told('request.published')).toBe(published);
     expect(told('config.changed', 'request.opened')).toBe(event);
     expect(told('request.opened')).toBeUndefined();
   });
 
-  it('has the changes, the request and its page', () => {
+  it('includes the changes, the change request and its console URL', () => {
     const url = 'https://config.example.com/console/requests/raise';
     const { data } = JSON.parse(bodyOf(published, url));
     expect(data).toEqual({

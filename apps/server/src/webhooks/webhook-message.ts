@@ -3,15 +3,15 @@ import type { RevisionOperation } from '../configs/config-revision.entity';
 import type { EventType } from './webhook.rules';
 
 export interface ToldChange {
-  /** For a webhook that is told of environments too. */
+  /** Set if the webhook includes environments. */
   readonly projectId?: string;
   readonly key: string;
   readonly operation: RevisionOperation;
-  /** That it has got, or would get. */
+  /** The version that the change created, or would create. */
   readonly version: number;
 }
 
-/** A request, as it was then. */
+/** A change request as it was at the time of the event. */
 export interface ToldRequest {
   readonly id: string;
   readonly title: string;
@@ -31,13 +31,13 @@ export interface WebhookEvent {
   readonly request?: ToldRequest;
   readonly protection?: { readonly approvals: number; readonly undoHours: number; readonly emergency: string };
   readonly secret?: { readonly name: string; readonly version: number };
-  /** The same entry of the log, for those who did not subscribe to this type. */
+  /** A more general event for the same log entry, for webhooks that do not subscribe to this type. */
   readonly instead?: WebhookEvent;
 }
 
 /**
- * What a webhook is told of an entry: the most specific event that it wants. It is only one, because ids of messages are
- * made of the index.
+ * Returns the most specific event of a log entry that the webhook subscribes to. There can be only one, because message
+ * IDs are derived from the log index.
  */
 export function eventFor(
   event: WebhookEvent | undefined,
@@ -46,7 +46,7 @@ export function eventFor(
   return event === undefined || isWanted(event) ? event : eventFor(event.instead, isWanted);
 }
 
-/** The body of the message: the same bytes for each attempt. */
+/** Builds the message body. Every attempt sends the same bytes. */
 export function bodyOf(event: WebhookEvent, link?: string): string {
   const { type, at, projectId, index, actorId, webhookId, changes, request, protection, secret } = event;
   const data = { projectId, index, actor: actorId, ...(webhookId && { webhookId }), ...(changes && { changes }) };
@@ -55,8 +55,8 @@ export function bodyOf(event: WebhookEvent, link?: string): string {
 }
 
 /**
- * Contains the webhook, because several may have the same receiver, and the cluster, because an index is unique only
- * within one. No part may contain a dot: dots separate the fields that are signed.
+ * Includes the webhook ID because several webhooks may share a receiver, and the cluster ID because an index is unique
+ * only within a cluster. No part may contain a dot, which separates the signed fields.
  */
 export const messageIdOf = (clusterId: string, webhookId: string, index: number): string =>
   `${clusterId}-${index}-${webhookId}`;
@@ -66,7 +66,7 @@ const secretBytes = 32;
 
 export const mintSecret = (): string => prefix + randomBytes(secretBytes).toString('base64');
 
-/** The headers of Standard Webhooks 1.0.0, with one signature for each secret. */
+/** Returns the Standard Webhooks 1.0.0 headers, with one signature per secret. */
 export function signHeaders(
   id: string,
   body: string,

@@ -6,13 +6,13 @@ import { WebhookTargets } from './webhook-targets';
 
 const message = [{ 'webhook-id': 'one' }, '{"type":"webhook.test"}'] as const;
 
-/** Every name leads to this machine, where the only one who listens is the receiver of the test. */
+/** Every name resolves to loopback, where only the test's receiver listens. */
 const names = {
   resolve: () => Promise.resolve(['127.0.0.1']),
   resolveKnown: () => Promise.resolve(['127.0.0.1']),
 } as unknown as HostNames;
 
-describe('a request to a receiver', () => {
+describe('WebhookRequests', () => {
   let receiver: WebhookReceiver;
   let requests: WebhookRequests;
   const at = (host: string): string => receiver.url.replace('127.0.0.1', host);
@@ -26,13 +26,13 @@ describe('a request to a receiver', () => {
     await receiver.stop();
   });
 
-  it('brings the message, over one connection for several', async () => {
+  it('delivers messages and reuses the connection', async () => {
     const ports = new Set<number | undefined>();
     receiver.answer = (response) => {
       ports.add(response.socket?.remotePort);
       response.writeHead(202).end('thank you');
     };
-    // The answer is read to its end before the connection is free, which a busy machine does a little later.
+    // A connection is reusable only after its response has been drained, which can lag on a busy machine.
     for (let n = 0; n < 3 || (n < 50 && ports.size === n); n += 1) {
       await expect(requests.post(at('hooks.test'), ...message)).resolves.toEqual({ result: '202' });
       await wait(20);
@@ -45,7 +45,7 @@ describe('a request to a receiver', () => {
     expect(ports.size).toBeLessThan(receiver.received.length);
   });
 
-  it('follows no redirect', async () => {
+  it('does not follow redirects', async () => {
     const other = await WebhookReceiver.start();
     receiver.answer = (response) => void response.writeHead(307, { location: other.url }).end();
     await expect(requests.post(at('hooks.test'), ...message)).resolves.toEqual({ result: '307' });
@@ -53,7 +53,7 @@ describe('a request to a receiver', () => {
     await other.stop();
   });
 
-  it('is never made to a private address that nobody allowed, by its name or as it is', async () => {
+  it('never connects to a private address that is not allowed, by name or by IP', async () => {
     for (const host of ['moved.test', '127.0.0.1', '[::ffff:127.0.0.1]']) {
       const url = at(host).replace('http:', 'https:');
       await expect(requests.post(url, ...message)).resolves.toEqual({ result: 'webhook-address-refused' });
@@ -62,7 +62,7 @@ describe('a request to a receiver', () => {
     expect(receiver.received).toEqual([]);
   });
 
-  it('is given up after 15 seconds', async () => {
+  it('times out after 15 seconds', async () => {
     jest.useFakeTimers({
       doNotFake: ['nextTick', 'setImmediate', 'queueMicrotask', 'performance', 'Date', 'setInterval'],
     });
@@ -74,7 +74,7 @@ describe('a request to a receiver', () => {
     await expect(result).resolves.toEqual({ result: 'timeout' });
   });
 
-  it('reads no more headers than it must, and of a body only so much that the connection can be used again', async () => {
+  it('limits the size of response headers and how much of the body it drains', async () => {
     receiver.answer = (response) => void response.writeHead(200, { 'x-long': 'x'.repeat(20_000) }).end();
     await expect(requests.post(at('hooks.test'), ...message)).resolves.toEqual({ result: 'HPE_HEADER_OVERFLOW' });
     const closed = new Promise<void>((resolve) => {
@@ -92,7 +92,7 @@ describe('a request to a receiver', () => {
     await closed;
   });
 
-  it('ends with the node', async () => {
+  it('aborts requests on shutdown without resolving them', async () => {
     const closed = new Promise<void>((resolve) => {
       receiver.answer = (response) => void response.once('close', resolve);
     });

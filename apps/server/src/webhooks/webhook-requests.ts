@@ -9,19 +9,19 @@ import { addressIn } from './address.rules';
 import { pauseFrom } from './retries.rules';
 import { WebhookTargets } from './webhook-targets';
 
-/** From the DNS look-up to the end of the response. */
+/** Covers everything from the DNS lookup to the end of the response. */
 const mostMs = 15_000;
 const mostHeaderBytes = 16 * 1024;
-/** The connection is closed if the response is longer. */
+/** The connection is closed if the response body is longer. */
 const mostBodyBytes = 64 * 1024;
 const idleMs = 4_000;
 
 export interface AttemptAnswer {
-  /** The status of the response, or a code that says why there was none. */
+  /** The response status code, or an error code if there was no response. */
   readonly result: string;
-  /** For how long the receiver wants to be left alone, in milliseconds. */
+  /** The receiver's Retry-After, in milliseconds. */
   readonly pauseMs?: number | undefined;
-  /** Until the answer, or until there was none, in milliseconds. */
+  /** Milliseconds until the response arrived or the attempt failed. */
   readonly durationMs?: number;
 }
 
@@ -37,10 +37,7 @@ export class WebhookRequests implements OnModuleDestroy {
 
   constructor(private readonly targets: WebhookTargets) {}
 
-  /**
-   * Never rejects. While the node stops, it never resolves, because the outcome would look like a failure of the
-   * receiver.
-   */
+  /** Never rejects. During shutdown it never resolves either, because the result would look like a receiver failure. */
   async post(address: string, headers: Readonly<Record<string, string>>, body: string): Promise<AttemptAnswer> {
     const answer = this.#isStopped ? undefined : await this.#post(address, headers, body);
     return answer === undefined || this.#isStopped ? new Promise(() => undefined) : answer;
@@ -49,7 +46,7 @@ export class WebhookRequests implements OnModuleDestroy {
   async #post(address: string, headers: Readonly<Record<string, string>>, body: string): Promise<AttemptAnswer> {
     try {
       const url = this.targets.urlOf(address);
-      // Names are checked by `lookup` when a connection is made. Addresses need no look-up, so they are checked here.
+      // `lookup` checks host names when connecting. IP literals skip it, so they are checked here.
       if (addressIn(url.hostname) !== undefined) await this.targets.addressesOf(url.hostname);
       return await this.#send(url, headers, body);
     } catch (error) {
@@ -86,7 +83,7 @@ export class WebhookRequests implements OnModuleDestroy {
         discard(response);
       });
       request.once('error', (error: NodeJS.ErrnoException) => {
-        // The receiver had closed the idle connection, and has not seen the message.
+        // The receiver closed the idle connection before it saw the message, so retry once.
         const isStale = request.reusedSocket && error.code === 'ECONNRESET' && !isAgain;
         resolve(isStale ? this.#send(url, headers, body, true) : { result: codeOf(error) });
       });

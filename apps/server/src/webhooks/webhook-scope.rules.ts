@@ -2,12 +2,12 @@ import type { StateView } from '../consensus/state/state';
 import { environments } from '../projects/projects.table';
 import type { WebhookEntity } from './webhook.entity';
 
-/** The projects whose events a webhook is told of. */
+/** The projects whose events a webhook receives. */
 export interface WebhookScope {
   readonly projectId: string;
-  /** Also those that were deleted and can come back: what happened before is still to be told. */
+  /** Includes soft-deleted environments, whose earlier events may still need to be delivered. */
   readonly environmentIds: readonly string[];
-  /** The log index from which on its environments belong to it; undefined if they do not. */
+  /** The log index from which the webhook includes environments, or undefined if it does not. */
   readonly environmentsSince: number | undefined;
 }
 

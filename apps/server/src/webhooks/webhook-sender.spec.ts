@@ -29,7 +29,7 @@ const aHook = (webhookId: string) => ({
   ...{ secret: 'whsec_AAAA', events: ['config.changed'] },
 });
 
-/** The leader's duty with a history and receivers of the test: nothing is sent anywhere. */
+/** Builds a sender with a mock history and mock receivers. Nothing is sent over the network. */
 function aSender(machine: MachineWithLog, answer: (url: string) => Promise<AttemptAnswer>, made: WebhookEvent[] = []) {
   machine.state.clusterVersion = newestClusterVersion;
   const { consensus, events } = aConsensus(machine);
@@ -55,7 +55,7 @@ function aSender(machine: MachineWithLog, answer: (url: string) => Promise<Attem
   const urls = new WebhookUrls(consensus, tasks, secretsOf(consensus, events).keyring);
   const sender = new WebhookSender(consensus, tasks, events, history, requests, ids, bodies, urls, {} as PinoLogger);
   sender.onModuleInit();
-  /** As many entries of the log, each of which changed a config. */
+  /** Appends this many log entries, each with a config change event. */
   const change = (count: number): void => {
     for (let n = 0; n < count; n += 1) {
       machine.append(createWebhook, { ...aHook('-'), projectId: 'nothing' });
@@ -73,8 +73,8 @@ function aSender(machine: MachineWithLog, answer: (url: string) => Promise<Attem
 
 const asAdam = { actor: 'adam' };
 
-describe('the duty to send webhooks', () => {
-  it('keeps nobody waiting for a receiver that hangs: within one round, two a second, all others have everything', async () => {
+describe('WebhookSender', () => {
+  it('delivers to all other webhooks within one round while one receiver hangs', async () => {
     const machine = aMachineWithMembers(webhooksFeature);
     const others = Array.from({ length: 9 }, (_, n) => `hook-${n}`);
     for (const webhookId of ['hangs', ...others]) machine.run(createWebhook, aHook(webhookId), asAdam);
@@ -90,7 +90,7 @@ describe('the duty to send webhooks', () => {
     }
   });
 
-  it('notes what it has done at once, then every ten seconds, and nothing when there is nothing', async () => {
+  it('records progress immediately, then every ten seconds, and only if there is any', async () => {
     const machine = aMachineWithMembers(webhooksFeature);
     machine.run(createWebhook, aHook('hook'), asAdam);
     const { change, round, sentTo } = aSender(machine, () => Promise.resolve(accepted));
@@ -112,7 +112,7 @@ describe('the duty to send webhooks', () => {
     expect(machine.state.of(webhookSenders).get('hook')).toMatchObject({ position: index });
   });
 
-  it('tells the next leader at once how long a receiver wants to be left alone', async () => {
+  it('records a Retry-After pause immediately, for the next leader', async () => {
     const machine = aMachineWithMembers(webhooksFeature);
     machine.run(createWebhook, aHook('hook'), asAdam);
     const busy = () => Promise.resolve({ result: '429', pauseMs: hour });
@@ -131,7 +131,7 @@ describe('the duty to send webhooks', () => {
     expect(next.sentTo('hook')).toBe(1);
   });
 
-  it('sends a webhook that was deleted and brought back only what happens after that', async () => {
+  it('sends a restored webhook only the events after its restore', async () => {
     const machine = aMachineWithMembers(webhooksFeature);
     machine.run(createWebhook, aHook('hook'), asAdam);
     const waiting: (() => void)[] = [];
@@ -141,7 +141,7 @@ describe('the duty to send webhooks', () => {
     );
     change(3);
     await round();
-    // The first is on its way, the others wait for it.
+    // The first delivery is in flight, and the others are queued behind it.
     expect([sentTo('hook'), waiting.length]).toEqual([1, 1]);
     const at = { projectId: 'shop', webhookId: 'hook' };
     machine.run(deleteWebhook, { ...at, ifMatch: null }, { ...asAdam, at: Date.now() });
@@ -158,7 +158,7 @@ describe('the duty to send webhooks', () => {
   it.each([
     [23, 2],
     [25, 1],
-  ])('signs %i hours after a rotation with %i of the secrets', async (hours, signatures) => {
+  ])('%i hours after a rotation, signs with %i secret(s)', async (hours, signatures) => {
     const machine = aMachineWithMembers(webhooksFeature);
     const at = Date.now() - hours * hour;
     machine.run(createWebhook, aHook('hook'), { ...asAdam, at });

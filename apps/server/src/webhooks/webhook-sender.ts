@@ -25,16 +25,15 @@ import { deliveriesOf, pauseOf } from './webhook.rules';
 import { webhookDeliveries, webhookSenders, webhooks } from './webhooks.table';
 
 const noteEveryMs = 10_000;
-/** The webhooks in one command: each may bring a hundred deliveries or more, and a command has at most 5 MiB. */
+/** Webhooks per progress command. Each may add a hundred or more deliveries, and a command is limited to 5 MiB. */
 const notedTogether = 50;
 
 export const attemptOutcomes = ['accepted', 'refused', 'unanswered'] as const;
 type AttemptOutcome = (typeof attemptOutcomes)[number];
 
 /**
- * Sends webhooks, on the leader. It reads the changes from PostgreSQL and not from `DomainEvents`. Its progress is
- * recorded in the log at most ten seconds later, so after a change of leader some messages are sent again, with the
- * same ids.
+ * Delivers webhooks on the leader. It reads events from PostgreSQL, not from `DomainEvents`. Progress is recorded in
+ * the log up to ten seconds later, so after a leader change some messages are sent again with the same IDs.
  */
 @Injectable()
 export class WebhookSender implements LeaderTask, OnModuleInit {
@@ -57,7 +56,7 @@ export class WebhookSender implements LeaderTask, OnModuleInit {
     private readonly logger: PinoLogger,
   ) {}
 
-  /** The number of webhooks whose last attempt failed; 0 on a node that does not lead. */
+  /** The number of webhooks whose last attempt failed. Always 0 unless this node is the leader. */
   get failing(): number {
     return this.#leads(this.#term) ? [...this.#lanes.values()].filter(({ isFailing }) => isFailing).length : 0;
   }
@@ -68,13 +67,13 @@ export class WebhookSender implements LeaderTask, OnModuleInit {
       const delivery = this.consensus.state.of(webhookDeliveries).get(webhookId, String(index));
       if (delivery) this.#lanes.get(webhookId)?.ask(delivery);
     });
-    // Its lane may still be there, with events from before the deletion.
+    // The old queue may still hold events from before the deletion.
     this.events.on(webhookRestored, ({ payload: { webhookId } }) => void this.#lanes.delete(webhookId));
   }
 
   async perform(): Promise<void> {
     const { term } = this.consensus.status();
-    // Lanes from an earlier term of this leader are outdated.
+    // Queues from an earlier term of this node are stale.
     if (term !== this.#term) this.#lanes = new Map();
     this.#term = term;
     this.#closeLanes();
@@ -85,7 +84,7 @@ export class WebhookSender implements LeaderTask, OnModuleInit {
     await this.#disable();
   }
 
-  /** The lane of a disabled webhook stays until its progress is recorded. */
+  /** A disabled webhook's queue is kept until its progress has been recorded. */
   #closeLanes(): void {
     const { state } = this.consensus;
     for (const [webhookId, lane] of this.#lanes) {
@@ -148,7 +147,7 @@ export class WebhookSender implements LeaderTask, OnModuleInit {
     const durationMs = Math.round(performance.now() - begun);
     const { result, pauseMs } = answer;
     this.attempts[isAccepted(result) ? 'accepted' : /^\d+$/.test(result) ? 'refused' : 'unanswered'] += 1;
-    // The next round notes the pause, so that it outlives this leader.
+    // Start the next round now, so that the pause is recorded and survives a leader change.
     if (pauseMs !== undefined) this.tasks.wake();
     return { ...answer, durationMs };
   }
@@ -159,7 +158,7 @@ export class WebhookSender implements LeaderTask, OnModuleInit {
     return webhook && this.history.at(scopeOf(state, webhook), delivery);
   }
 
-  /** Reads more events for all lanes that need some, in one query. */
+  /** Reads more events for all queues that need them, in one batch. */
   async #feed(): Promise<void> {
     if (this.#isFeeding) return;
     const upTo = this.consensus.appliedIndex;
@@ -177,7 +176,7 @@ export class WebhookSender implements LeaderTask, OnModuleInit {
       hungry.forEach(({ lane }, at) => lane.receive(parts[at] ?? { events: [], upTo: lane.wantsAfter ?? upTo }, upTo));
     } catch (error) {
       this.#isFeeding = false;
-      this.logger.warn({ err: error }, 'the history could not be read for the webhooks; the next round tries again');
+      this.logger.warn({ err: error }, 'could not read events for webhooks, will retry');
     }
   }
 
@@ -192,7 +191,7 @@ export class WebhookSender implements LeaderTask, OnModuleInit {
     if (told.length === 0) return;
     this.#notedAt = now;
     for (let from = 0; from < told.length; from += notedTogether) {
-      // A webhook may have been deleted and brought back during the last command.
+      // A webhook may have been deleted and restored during the previous command.
       const some = told
         .slice(from, from + notedTogether)
         .filter(({ lane, progress }) => this.#lanes.get(progress.webhookId) === lane);

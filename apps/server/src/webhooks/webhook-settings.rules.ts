@@ -10,13 +10,13 @@ import type { WebhookFormat } from './webhook.entity';
 import type { WebhookRow } from './webhook.rules';
 import { webhooks } from './webhooks.table';
 
-/** What the first version of a webhook did not have. */
+/** The settings added in version 2 of the webhook commands. */
 export interface LaterSettings {
   readonly format?: WebhookFormat;
   readonly includeEnvironments?: boolean;
 }
 
-/** For members of a cluster that do not know these settings. Rejects if they would be lost. */
+/** Strips these settings for nodes that do not support them. Rejects if a non-default value would be lost. */
 export function withoutLaterSettings<Payload extends LaterSettings>(given: Payload): object {
   const { format, includeEnvironments, ...payload } = given;
   if (format === 'slack' || includeEnvironments) reject('cluster-upgrading', { retryAfterSeconds: 5 });
@@ -39,7 +39,7 @@ export function putLaterSettings(
   });
 }
 
-/** Somebody may be an administrator of the project, and know nothing of what happens in production. */
+/** A project administrator may have no access to an environment such as production, so check each one. */
 export function requireAdminEverywhere(state: StateView, { projectId }: WebhookRow, context: Caller): void {
   if (requireActor(state, context).isAdmin) return;
   for (const environment of environmentsOf(state, projectId))

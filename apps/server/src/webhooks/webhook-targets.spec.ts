@@ -3,7 +3,7 @@ import type { Rejected } from '../common/problems/rejected';
 import { WebhookTargets } from './webhook-targets';
 import type { HostNames } from './webhook-targets';
 
-/** Names and their addresses are the test's own: nobody is asked, and nothing is connected to. */
+/** Uses a mock resolver, so there are no DNS queries or connections. */
 function aTarget(answers: readonly (readonly string[])[], allowed: readonly string[] | null = null) {
   const asked: string[] = [];
   const next = (kind: string) => (name: string) => {
@@ -19,13 +19,13 @@ function aTarget(answers: readonly (readonly string[])[], allowed: readonly stri
   return { targets, asked, lookup };
 }
 
-describe('the target of a webhook', () => {
+describe('WebhookTargets', () => {
   it.each([
     'hooks.example.com',
     'ftp://hooks.example.com/',
     'http://hooks.example.com/',
     'https://a:b@hooks.example.com/',
-  ])('is not %s', async (url) => {
+  ])('rejects %s', async (url) => {
     const { targets, asked } = aTarget([['1.1.1.1']]);
     await expect(targets.require(url)).rejects.toMatchObject({ code: 'validation-failed' });
     expect(asked).toEqual([]);
@@ -35,31 +35,31 @@ describe('the target of a webhook', () => {
     ['http://127.0.0.1:18440/x', 'validation-failed'],
     ['https://127.0.0.1:18440/x', 'webhook-address-refused'],
     ['https://localhost/', 'webhook-address-refused'],
-  ])('can be %s by a setting that the refusal names', async (url, code) => {
+  ])('rejects %s with a hint about WEBHOOK_ALLOWED_HOSTS', async (url, code) => {
     const { targets } = aTarget([]);
     const refusal: unknown = await targets.require(url).catch((error: unknown) => error);
     expect(refusal).toMatchObject({ code });
     expect(JSON.stringify((refusal as Rejected).detail)).toContain('WEBHOOK_ALLOWED_HOSTS');
   });
 
-  it('is kept as it is understood', async () => {
+  it('normalizes the URL', async () => {
     const { targets } = aTarget([['1.1.1.1']]);
     await expect(targets.require('HTTPS:\\\\Hooks.Example.com')).resolves.toBe('https://hooks.example.com/');
   });
 
   it.each([
     ['without an address', []],
-    ['that leads to this machine', ['127.0.0.1']],
-    ['of which one address is private', ['1.1.1.1', '10.0.0.1']],
-    ['that leads to metadata in another form', ['::ffff:a9fe:a9fe']],
-  ])('is no name %s, neither when it is made nor when it is called', async (_what, addresses) => {
+    ['that resolves to loopback', ['127.0.0.1']],
+    ['with one private address', ['1.1.1.1', '10.0.0.1']],
+    ['that resolves to an IPv4-mapped metadata address', ['::ffff:a9fe:a9fe']],
+  ])('rejects a name %s, both on creation and on delivery', async (_what, addresses) => {
     const { targets, lookup } = aTarget([addresses]);
     const refused = { code: 'webhook-address-refused' };
     await expect(targets.require('https://hooks.example.com/')).rejects.toMatchObject(refused);
     await expect(lookup('hooks.example.com')).resolves.toBe('webhook-address-refused');
   });
 
-  it('is judged by the very answer that is connected to, when the name has moved since', async () => {
+  it('checks the addresses that it connects to, in case DNS has changed', async () => {
     const { targets, asked, lookup } = aTarget([['1.1.1.1'], ['2606:4700:4700::1111', '1.1.1.1'], ['127.0.0.1']]);
     await targets.require('https://hooks.example.com/');
     await expect(lookup('hooks.example.com')).resolves.toEqual([
@@ -70,7 +70,7 @@ describe('the target of a webhook', () => {
     expect(asked).toHaveLength(3);
   });
 
-  it('may be private and without TLS where the operator names the host, and then by any name service', async () => {
+  it('allows private addresses and HTTP for allowed hosts, and uses the system resolver for them', async () => {
     const { targets, asked, lookup } = aTarget([['10.0.0.1']], ['hooks.internal', '::1']);
     await targets.require('http://hooks.internal:8080/');
     await targets.require('http://[::1]:8080/');

@@ -8,29 +8,29 @@ import type { Environment } from '../common/settings/env';
 import { addressIn, isPublicAddress, withoutBrackets } from './address.rules';
 
 /**
- * Resolves host names. User-supplied ones do not use `getaddrinfo`, because a slow name server could block its few
- * threads for everybody.
+ * Resolves host names. User-supplied names avoid `getaddrinfo`, because a slow DNS server could block its small shared
+ * thread pool.
  */
 @Injectable()
 export class HostNames {
   readonly #resolver = new Resolver({ timeout: 2_000, tries: 2 });
 
-  /** The addresses of a name from a user. */
+  /** Resolves a user-supplied name through DNS. */
   async resolve(name: string): Promise<readonly string[]> {
     const found = await Promise.allSettled([this.#resolver.resolve4(name), this.#resolver.resolve6(name)]);
     return found.flatMap((answer) => (answer.status === 'fulfilled' ? answer.value : []));
   }
 
-  /** The addresses of a name from the operator, which may be in the hosts file of the machine. */
+  /** Resolves a name allowed by the operator, which may be in the machine's hosts file. */
   async resolveKnown(name: string): Promise<readonly string[]> {
     const found = await lookup(name, { all: true }).catch(() => []);
     return found.map(({ address }) => address);
   }
 }
 
-const operatorsSetting = 'WEBHOOK_ALLOWED_HOSTS, a setting of the operator';
+const operatorsSetting = "the server's WEBHOOK_ALLOWED_HOSTS setting";
 
-/** Decides which addresses webhooks may have. */
+/** Decides which URLs and addresses webhooks may target. */
 @Injectable()
 export class WebhookTargets {
   readonly #allowed: ReadonlySet<string>;
@@ -42,7 +42,7 @@ export class WebhookTargets {
     this.#allowed = new Set(webhookAllowedHosts);
   }
 
-  /** Returns the URL as it is stored. Rejects an invalid one, and one whose host has a forbidden address now. */
+  /** Returns the normalized URL. Rejects if it is invalid, or if its host currently resolves to a forbidden address. */
   async require(text: string): Promise<string> {
     const { hostname, href } = this.urlOf(text);
     await this.addressesOf(hostname);
@@ -52,14 +52,14 @@ export class WebhookTargets {
   urlOf(text: string): URL {
     const url = URL.canParse(text) ? new URL(text) : undefined;
     if (url && this.#mayUse(url)) return url;
-    const message = 'must be an https address without a user, a password or a fragment';
-    const wayOut = url?.protocol === 'http:' ? `; http needs the host in ${operatorsSetting}` : '';
+    const message = 'must be an https URL without a username, password or fragment';
+    const wayOut = url?.protocol === 'http:' ? `; to use http, add the host to ${operatorsSetting}` : '';
     return reject('validation-failed', { errors: [{ pointer: '/url', message: message + wayOut }] });
   }
 
   /**
-   * Returns the addresses that a connection may use. Rejects `webhook-address-refused` if there is none, or if one is
-   * not public and the operator has not allowed the host.
+   * Returns the addresses that a connection may use. Rejects with `webhook-address-refused` if there are none, or if
+   * any is private and the operator has not allowed the host.
    */
   async addressesOf(hostname: string): Promise<readonly string[]> {
     const isAllowed = this.#allowed.has(withoutBrackets(hostname));
@@ -70,14 +70,17 @@ export class WebhookTargets {
         : isAllowed
           ? await this.names.resolveKnown(hostname)
           : await this.names.resolve(hostname);
-    const wayOut = isAllowed ? '' : ` A host that is not public has to be in ${operatorsSetting}.`;
-    if (addresses.length === 0) reject('webhook-address-refused', `${hostname} has no address.${wayOut}`);
+    const wayOut = isAllowed ? '' : ` To use a private host, add it to ${operatorsSetting}.`;
+    if (addresses.length === 0) reject('webhook-address-refused', `${hostname} could not be resolved.${wayOut}`);
     if (!isAllowed && !addresses.every(isPublicAddress))
-      reject('webhook-address-refused', `${hostname} is, or leads to, an address that is not public.${wayOut}`);
+      reject('webhook-address-refused', `${hostname} is or resolves to a non-public address.${wayOut}`);
     return addresses;
   }
 
-  /** For `net.connect`, so that it only connects to checked addresses. It is not called for a literal address. */
+  /**
+   * A lookup function for `net.connect`, so that it connects only to checked addresses. It is not called for IP
+   * literals.
+   */
   readonly lookup: LookupFunction = (hostname, { all }, callback) => {
     this.addressesOf(hostname).then(
       (addresses) => {
@@ -97,6 +100,6 @@ export class WebhookTargets {
 }
 
 const toSystemError = (error: unknown): NodeJS.ErrnoException =>
-  Object.assign(new Error('the address was refused'), {
+  Object.assign(new Error('the address is not allowed'), {
     code: error instanceof Rejected ? error.code : 'ENOTFOUND',
   });

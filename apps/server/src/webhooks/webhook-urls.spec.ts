@@ -20,7 +20,7 @@ const [oldKey, newKey] = [`old:${'o'.repeat(32)}`, `new:${'n'.repeat(32)}`];
 const asAdmin = { actor: 'adam' };
 const chat = { projectId: 'shop', webhookId: 'chat', ifMatch: null };
 
-/** A cluster with a chat webhook and a standard one, stored in plain text as release 0.3.0 did. */
+/** A cluster with a chat webhook and a standard one, both stored in plaintext as in release 0.3.0. */
 function aCluster(clusterVersion = 4) {
   const machine = aMachineWithMembers(webhooksFeature);
   machine.state.clusterVersion = clusterVersion;
@@ -39,7 +39,7 @@ function aCluster(clusterVersion = 4) {
 }
 
 describe('the URL of a chat webhook', () => {
-  it('is encrypted by the leader, once, and again with each new key', async () => {
+  it('is encrypted by the leader once, and again after each key rotation', async () => {
     const { machine, nodeWith, stored } = aCluster();
     await nodeWith(oldKey).urls.perform();
     expect(stored().url).toMatch(/^https:\/\/chat\.example\.com\/#old~/);
@@ -51,14 +51,14 @@ describe('the URL of a chat webhook', () => {
     expect(nodeWith(newKey).service.get('shop', 'chat').url).toBe(url);
   });
 
-  it('is encrypted in the record of its deletion too', async () => {
+  it('is also encrypted in the deletion record', async () => {
     const { machine, nodeWith, stored } = aCluster();
     machine.run(deleteWebhook, chat, asAdmin);
     await nodeWith(oldKey).urls.perform();
     expect(JSON.stringify([stored(), machine.state.of(deletions).get('chat')])).not.toContain('credential');
   });
 
-  it('stays plain text during a rolling upgrade, when the new events cannot be chosen either', async () => {
+  it('stays in plaintext during a rolling upgrade, when the new event types are rejected too', async () => {
     const { nodeWith, stored } = aCluster(3);
     const { urls, service } = nodeWith(oldKey);
     const context = aContext({ actorId: 'adam' });
@@ -69,7 +69,7 @@ describe('the URL of a chat webhook', () => {
     await expect(subscribed).rejects.toMatchObject({ code: 'cluster-upgrading' });
   });
 
-  it('stays plain text while another node lacks the key', async () => {
+  it('stays in plaintext while another node lacks the key', async () => {
     const { nodeWith, stored } = aCluster();
     const { urls, keyring } = nodeWith(oldKey);
     keyring.choice = { refusal: 'Key "old" is missing on node2.' };
@@ -77,7 +77,7 @@ describe('the URL of a chat webhook', () => {
     expect([stored().url, urls.encrypt(stored())]).toEqual([url, url]);
   });
 
-  it('is reported, not lost, by a node without its key', async () => {
+  it('is reported as undecryptable, and left intact, by a node without its key', async () => {
     const { machine, nodeWith } = aCluster();
     await nodeWith(oldKey).urls.perform();
     const { urls, service, keyring } = nodeWith(newKey);
@@ -95,7 +95,7 @@ describe('the URL of a chat webhook', () => {
     expect(urls.decrypt({ ...stored(), id: 'standard' })).toBeUndefined();
   });
 
-  it('is not overwritten by an encryption that began before a user changed it', () => {
+  it('is not overwritten by an encryption that started before a user changed it', () => {
     const { machine, nodeWith, stored } = aCluster();
     const item = { webhookId: 'chat', modIndex: stored().modIndex, url: nodeWith(oldKey).urls.encrypt(stored()) };
     machine.run(updateWebhook, { ...chat, url: `${url}-2` }, asAdmin);

@@ -14,8 +14,8 @@ import { webhooks } from './webhooks.table';
 const batchSize = 50;
 
 /**
- * Encrypts the URLs of chat webhooks, which are their credentials. On the leader it also encrypts those that were stored as plain
- * text or with an older key.
+ * Encrypts the URLs of chat webhooks, because they contain credentials. On the leader, it also re-encrypts URLs stored
+ * in plaintext or with an older key.
  */
 @Injectable()
 export class WebhookUrls implements LeaderTask, OnModuleInit {
@@ -31,24 +31,30 @@ export class WebhookUrls implements LeaderTask, OnModuleInit {
     this.tasks.register(this);
   }
 
-  /** Older nodes would take an encrypted URL for a plain one. */
+  /** Older nodes would mistake an encrypted URL for a plaintext one. */
   get #isSupported(): boolean {
     return this.consensus.state.clusterVersion >= (encryptWebhookUrls.since ?? 1);
   }
 
-  /** The form to store. Stays plain text while there is no key that all nodes can decrypt; the leader encrypts it later. */
+  /**
+   * Returns the URL to store. It stays in plaintext while there is no key that all nodes have, and the leader encrypts
+   * it later.
+   */
   encrypt({ id, url }: StoredUrl): string {
     const sealed = this.#isSupported ? this.keyring.tryEncrypt(url, purposeOf(id)) : undefined;
     return sealed === undefined ? url : withFragment(url, sealed);
   }
 
-  /** Undefined if this node lacks the key. */
+  /** Returns undefined if this node lacks the key. */
   decrypt(stored: StoredUrl): string | undefined {
     const ciphertext = ciphertextOf(stored);
     return ciphertext ? this.keyring.decrypt(ciphertext.sealed, ciphertext.purpose) : stored.url;
   }
 
-  /** For responses. The placeholder for a missing key has a fragment, so a client that sends it back cannot overwrite the URL. */
+  /**
+   * Returns the URL for API responses. If the key is missing, returns a placeholder with a fragment, so that a client
+   * cannot overwrite the real URL by sending it back.
+   */
   show(stored: StoredUrl): string {
     return this.decrypt(stored) ?? withFragment(stored.url, 'encrypted');
   }

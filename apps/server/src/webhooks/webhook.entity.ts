@@ -3,10 +3,10 @@ import { safeInteger } from '../database/columns';
 import { StampedEntity } from '../database/stamped.entity';
 import { ProjectEntity } from '../projects/project.entity';
 
-/** `paused` by a user, `gone` because the receiver answered 410, `failing` because nothing got through for days. */
+/** `paused`: disabled by a user. `gone`: the receiver returned 410. `failing`: no delivery succeeded for days. */
 export type DisabledReason = 'paused' | 'gone' | 'failing';
 
-/** `slack`: a text for people, as Slack, Mattermost and Rocket.Chat take it. */
+/** `slack` sends a human-readable message that Slack, Mattermost and Rocket.Chat accept. */
 export const webhookFormats = ['standard', 'slack'] as const;
 export type WebhookFormat = (typeof webhookFormats)[number];
 

@@ -6,9 +6,9 @@ import type { WebhookDeliveryEntity } from './webhook-delivery.entity';
 import type { DisabledReason, WebhookEntity, WebhookFormat } from './webhook.entity';
 import { webhookDeliveries, webhookSenders, webhooks } from './webhooks.table';
 
-/** What a webhook is told of that names no events. Receivers from before there were requests know no others. */
+/** The default subscriptions. Receivers that predate change requests know only these events. */
 export const usualEventTypes = ['config.changed', 'project.api-key-regenerated', 'webhook.disabled'] as const;
-/** Sent only by nodes that know cluster version 4. */
+/** Sent only by nodes that support cluster version 4. */
 export const securityEventTypes = ['protection.changed', 'protection.lifted', 'secret.rotated'] as const;
 
 /** The events that a webhook can subscribe to. `webhook.test` is sent only on request. */
@@ -20,9 +20,9 @@ export const eventTypes = [
 ] as const;
 export type EventType = (typeof eventTypes)[number] | 'webhook.test';
 
-/** The leader holds a connection for each that is being sent to. */
+/** Per project. The leader holds a connection for each webhook that it is delivering to. */
 export const mostWebhooks = 20;
-/** The most deliveries of a webhook that wait for another attempt. With so many, no new event is sent. */
+/** The maximum number of deliveries per webhook that wait for a retry. At the limit, no new events are sent. */
 export const mostWaiting = 100;
 export const mostDelivered = 100;
 
@@ -36,14 +36,14 @@ export interface WebhookView extends Omit<WebhookRow, 'events' | 'disabledReason
   readonly format: WebhookFormat;
   readonly includeEnvironments: boolean;
   readonly enabled: boolean;
-  /** `restored`: it came with a backup, which holds no secret. */
+  /** `restored`: the webhook came from a backup, which contains no secrets. */
   readonly disabledReason: DisabledReason | 'restored' | null;
   readonly failingSince: string | null;
 }
 
 export function viewOf(state: StateView, row: WebhookRow): WebhookView {
   const { events, disabledReason, format, environmentsSince, ...webhook } = row;
-  // Of a deleted webhook it is hidden.
+  // A deleted webhook's sender row is soft-deleted too.
   const sender = state.withDeleted(webhookSenders).get(webhook.id);
   const reason = disabledReason ?? (sender ? null : 'restored');
   return {
@@ -57,11 +57,11 @@ export function viewOf(state: StateView, row: WebhookRow): WebhookView {
   };
 }
 
-/** Includes the failure of the receiver, which is recorded without a change of the webhook. */
+/** Includes `failingSince`, which changes without updating the webhook row. */
 export const webhookEtag = ({ modIndex, failingSince }: Pick<WebhookView, 'modIndex' | 'failingSince'>): string =>
   etagOf(modIndex, failingSince && Date.parse(failingSince));
 
-/** Rejects a webhook of another project like a missing one, so that ids reveal nothing. */
+/** Treats another project's webhook as missing, so that IDs reveal nothing. */
 export function requireWebhook(state: StateView, projectId: string, webhookId: string): WebhookEntity {
   const webhook = state.of(webhooks).get(webhookId);
   return webhook?.projectId === projectId ? webhook : reject('webhook-not-found');
@@ -78,22 +78,22 @@ export function requireEnabled(state: StateView, webhook: WebhookEntity): void {
 }
 
 /**
- * Until when the receiver wants to be left alone; null if it has not said so. A change of the webhook ends the pause: it
- * may have another receiver, or the same one may have been mended.
+ * Returns the end of the receiver's Retry-After pause, or null if there is none. Updating the webhook ends the pause,
+ * because the receiver may have been replaced or fixed.
  */
 export function pauseOf(state: StateView, webhookId: string): string | null {
   const [webhook, sender] = [state.of(webhooks).get(webhookId), state.of(webhookSenders).get(webhookId)];
   return webhook && sender && sender.modIndex > webhook.modIndex ? (sender.pausedUntil ?? null) : null;
 }
 
-/** In the order of the log. */
+/** Returns the webhook's deliveries in log order. */
 export const deliveriesOf = (state: StateView, webhookId: string): readonly WebhookDeliveryEntity[] =>
   [...state.of(webhookDeliveries).list('byWebhook', [webhookId])].sort((a, b) => a.index - b.index);
 
 export const isWaiting = ({ nextAttemptAt }: Pick<WebhookDeliveryEntity, 'nextAttemptAt'>): boolean =>
   nextAttemptAt !== null;
 
-/** Keeps only the last successful deliveries. */
+/** Keeps only the most recent successful deliveries. */
 export function forgetDelivered(state: WritableState, webhookId: string): void {
   const delivered = deliveriesOf(state, webhookId).filter((delivery) => !isWaiting(delivery));
   for (const { index } of delivered.slice(0, Math.max(0, delivered.length - mostDelivered)))
@@ -112,5 +112,5 @@ export const webhookSubject = ({
   projectId,
 });
 
-/** The part of the URL that may be logged: the path can be a credential. A normalised URL has its host here. */
+/** Returns the host of a normalized URL. Only the host may be logged, because the path can contain a credential. */
 export const hostOf = (url: string): string => url.split('/')[2] ?? '';

@@ -47,7 +47,7 @@ export class WebhooksController {
   @ApiOperation({
     operationId: 'listWebhooks',
     summary: 'List the webhooks of a project',
-    description: 'Project administrators. With `deleted=true` instead those that you can bring back.',
+    description: 'With `deleted=true`, lists restorable deleted webhooks instead. Project administrators only.',
   })
   @Reads(PageOf(WebhookDto), { list: true, problems: ['forbidden', ...ofProject] })
   list(@Param('projectId') projectId: string, @Query() query: ListWebhooksQuery, @Ctx() context: RequestContext) {
@@ -62,7 +62,8 @@ export class WebhooksController {
     operationId: 'createWebhook',
     summary: 'Create a webhook',
     description:
-      'From now on the address is told of changes, in the format of Standard Webhooks. The answer shows the secret of the signatures, this once. Project administrators.',
+      "Subscribes a URL to the project's events from now on, in the Standard Webhooks format. The signing secret " +
+      'is returned only once. Project administrators only.',
   })
   @Writes(CreatedWebhookDto, {
     status: 201,
@@ -75,7 +76,7 @@ export class WebhooksController {
   @Get(':webhookId')
   @Requires(projectRole('admin'))
   @Tagged(webhookEtag)
-  @ApiOperation({ operationId: 'getWebhook', summary: 'Get a webhook', description: 'Project administrators.' })
+  @ApiOperation({ operationId: 'getWebhook', summary: 'Get a webhook', description: 'Project administrators only.' })
   @Reads(WebhookDto, { tagged: true, problems: ['forbidden', ...ofWebhook] })
   get(@Param('projectId') projectId: string, @Param('webhookId') webhookId: string) {
     return this.webhooks.get(projectId, webhookId);
@@ -86,8 +87,9 @@ export class WebhooksController {
   @Tagged(webhookEtag)
   @ApiOperation({
     operationId: 'updateWebhook',
-    summary: 'Change a webhook, disable or enable it',
-    description: 'Members that are left out stay as they are. Project administrators.',
+    summary: 'Update a webhook',
+    description:
+      'Omitted fields are left unchanged. Set `enabled` to disable or enable the webhook. Project administrators only.',
   })
   @Writes(WebhookDto, { problems: [...ofWebhook, 'version-conflict', 'webhook-address-refused'] })
   update(
@@ -106,7 +108,7 @@ export class WebhooksController {
     operationId: 'deleteWebhook',
     summary: 'Delete a webhook',
     description:
-      'What waits to be sent is not sent any more. It comes back with `restore` within 24 hours. Project administrators.',
+      'Pending deliveries are not sent. The webhook can be restored within 24 hours. Project administrators only.',
   })
   @ShowsDeletion()
   @Writes(null, { status: 204, problems: [...ofWebhook, 'version-conflict'] })
@@ -127,9 +129,11 @@ export class WebhooksController {
   @Tagged(webhookEtag)
   @ApiOperation({
     operationId: 'restoreWebhook',
-    summary: 'Bring a deleted webhook back',
+    summary: 'Restore a deleted webhook',
     description:
-      'Within 24 hours, with its secret and settings. It is told of what happens from now on, not of what happened before. `GET .../webhooks?deleted=true` lists what you can bring back. Project administrators.',
+      'Restores a webhook within 24 hours of deletion, with its secret and settings. It receives only events ' +
+      'that occur after the restore. To find restorable webhooks, use `GET .../webhooks?deleted=true`. Project ' +
+      'administrators only.',
   })
   @Writes(WebhookDto, { problems: [...ofWebhook, 'too-many-webhooks'] })
   restore(
@@ -147,9 +151,10 @@ export class WebhooksController {
   @Header('Cache-Control', 'no-store')
   @ApiOperation({
     operationId: 'rotateWebhookSecret',
-    summary: 'Replace the secret of a webhook',
+    summary: "Rotate a webhook's secret",
     description:
-      'For 24 hours messages are signed with both. A webhook that was restored from a backup begins to send with this, from now on. Project administrators.',
+      'Messages are signed with both the old and the new secret for 24 hours. For a webhook restored from a ' +
+      'backup, this also resumes deliveries, starting with the next event. Project administrators only.',
   })
   @Writes(RotatedWebhookSecretDto, { problems: [...ofWebhook, 'version-conflict'] })
   rotateSecret(
@@ -167,7 +172,7 @@ export class WebhooksController {
     operationId: 'testWebhook',
     summary: 'Send a test event',
     description:
-      'It is on its way within a second; its delivery tells within ten what became of it. Project administrators.',
+      'The event is sent within a second, and its delivery shows the result within ten seconds. Project administrators only.',
   })
   @Writes(WebhookDeliveryDto, { problems: [...ofWebhook, 'webhook-disabled', 'webhook-busy'] })
   test(@Param('projectId') projectId: string, @Param('webhookId') webhookId: string, @Ctx() context: RequestContext) {
@@ -178,8 +183,10 @@ export class WebhooksController {
   @Requires(projectRole('admin'))
   @ApiOperation({
     operationId: 'listWebhookDeliveries',
-    summary: 'List what waits and the last 100 that got through',
-    description: 'Newest event first, up to ten seconds late. Project administrators.',
+    summary: 'List webhook deliveries',
+    description:
+      'Returns pending deliveries and the last 100 successful ones, newest first. The list may lag by up to ten ' +
+      'seconds. Project administrators only.',
   })
   @Reads(PageOf(WebhookDeliveryDto), { list: true, problems: ['forbidden', ...ofWebhook] })
   listDeliveries(
@@ -194,8 +201,8 @@ export class WebhooksController {
   @Requires(projectRole('admin'))
   @ApiOperation({
     operationId: 'getWebhookDelivery',
-    summary: 'Get a delivery with its request',
-    description: 'What is sent, and how the last attempt ended. Project administrators.',
+    summary: 'Get a webhook delivery',
+    description: 'Returns the request body and the result of the last attempt. Project administrators only.',
   })
   @Reads(WebhookMessageDto, { problems: ['forbidden', ...ofWebhook, 'delivery-not-found'] })
   getDelivery(
@@ -212,8 +219,9 @@ export class WebhooksController {
   @Executes(redeliverWebhook)
   @ApiOperation({
     operationId: 'redeliverWebhook',
-    summary: 'Send an event again now',
-    description: 'Under the same id, whether it got through or waits. Project administrators.',
+    summary: 'Redeliver an event',
+    description:
+      'Sends a successful or pending delivery again immediately, with the same ID. Project administrators only.',
   })
   @Writes(WebhookDeliveryDto, { problems: [...ofWebhook, 'delivery-not-found', 'webhook-disabled', 'webhook-busy'] })
   redeliver(

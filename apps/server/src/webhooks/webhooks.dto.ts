@@ -25,7 +25,7 @@ const url = {
   format: 'uri',
   maxLength: longestUrl,
   example: 'https://hooks.example.com/config',
-  description: 'An https address with a public host, or one of WEBHOOK_ALLOWED_HOSTS.',
+  description: 'An https URL with a public host, or a URL whose host is in WEBHOOK_ALLOWED_HOSTS.',
 };
 const description = { type: String, nullable: true, maxLength: 2000, example: 'Restarts the checkout service' };
 const events = {
@@ -38,16 +38,19 @@ const format = {
   enum: webhookFormats,
   enumName: 'WebhookFormat',
   example: 'standard' as const,
-  description: '`slack`: a `text` for people instead, as Slack, Mattermost and Rocket.Chat take it.',
+  description:
+    'The payload format. `slack` sends a human-readable `text` that Slack, Mattermost and Rocket.Chat accept.',
 };
 const includeEnvironments = {
   example: false,
-  description: 'Whether it is told of the environments of the project too. Each change then has its `projectId`.',
+  description:
+    "Whether to include events from the project's environments. If true, each change has its own `projectId`.",
 };
 const secret = {
   pattern: '^whsec_[A-Za-z0-9+/=]+$',
   example: 'whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSwMfKQ9r8GKYo=',
-  description: 'Shown this once; a repeated request with the same Idempotency-Key does not show it again.',
+  description:
+    'The signing secret. It is returned only once, and is omitted if the request is retried with the same Idempotency-Key.',
 };
 
 const IsFormat = () => IsIn(webhookFormats, { message: `format must be one of ${webhookFormats.join(', ')}` });
@@ -58,11 +61,11 @@ const AreEvents = () =>
     // `ArrayUnique` takes quadratic time.
     ArrayMaxSize(100),
     ArrayUnique(),
-    IsIn(eventTypes, { each: true, message: `events must be some of ${eventTypes.join(', ')}` }),
+    IsIn(eventTypes, { each: true, message: `events must contain only ${eventTypes.join(', ')}` }),
   );
 
 export class ListWebhooksQuery extends PageQuery {
-  @TakesDeleted('List the deleted webhooks that you can bring back, and no others.')
+  @TakesDeleted('If true, lists only deleted webhooks that can still be restored.')
   readonly deleted?: boolean;
 }
 
@@ -74,7 +77,7 @@ export class CreateWebhookDto {
 
   @ApiPropertyOptional({
     ...events,
-    description: `What it is told of. When left out: ${usualEventTypes.join(', ')}.`,
+    description: `The event types to subscribe to. Defaults to ${usualEventTypes.join(', ')}.`,
   })
   @ValidateIf((_dto, value) => value !== undefined)
   @AreEvents()
@@ -117,7 +120,7 @@ export class UpdateWebhookDto {
 
   @ApiPropertyOptional({
     example: true,
-    description: 'A disabled webhook goes on where it stopped when it is enabled again.',
+    description: 'Whether the webhook is enabled. When re-enabled, it resumes where it stopped.',
   })
   @ValidateIf((_dto, value) => value !== undefined)
   @IsBoolean()
@@ -165,7 +168,8 @@ export class WebhookDto extends RestorableDto {
     nullable: true,
     example: null,
     description:
-      '`paused` by somebody; `gone`: the receiver answered 410; `failing`: nothing got through for five days; `restored` from a backup: rotate its secret.',
+      'Why the webhook is disabled. `paused`: a user disabled it. `gone`: the receiver returned 410. `failing`: ' +
+      'no delivery succeeded for five days. `restored`: it came from a backup, and its secret must be rotated.',
   })
   readonly disabledReason: string | null;
 
@@ -174,7 +178,7 @@ export class WebhookDto extends RestorableDto {
     format: 'date-time',
     nullable: true,
     example: null,
-    description: 'The first failure since something got through.',
+    description: 'The time of the first failure since the last successful delivery.',
   })
   readonly failingSince: string | null;
 }
@@ -190,7 +194,7 @@ export class RotatedWebhookSecretDto extends CreatedWebhookDto {
     format: 'date-time',
     nullable: true,
     example: '2026-02-01T12:00:00.000Z',
-    description: 'Until then messages are signed with the replaced secret too; null when there was none.',
+    description: 'Messages are also signed with the previous secret until this time. Null if there was none.',
   })
   readonly previousSecretUntil: string | null;
 }
@@ -198,7 +202,7 @@ export class RotatedWebhookSecretDto extends CreatedWebhookDto {
 export class WebhookDeliveryDto {
   @ApiProperty({
     example: `0d7c7c0f-1a22-4a6c-9d55-7f8a1f0e8a52-3416801935882-${webhookId}`,
-    description: 'The header `webhook-id`, the same at each attempt.',
+    description: 'The value of the `webhook-id` header, which is the same for every attempt.',
   })
   readonly id: string;
 
@@ -211,7 +215,11 @@ export class WebhookDeliveryDto {
   @ApiProperty({ enum: ['waiting', 'delivered'], example: 'delivered' })
   readonly status: 'waiting' | 'delivered';
 
-  @ApiProperty({ type: 'integer', example: 1, description: 'Made since it was asked for.' })
+  @ApiProperty({
+    type: 'integer',
+    example: 1,
+    description: 'The number of attempts since the event occurred or was last redelivered.',
+  })
   readonly attempts: number;
 
   @ApiProperty({ type: String, format: 'date-time', nullable: true, example: '2026-01-31T12:00:00.000Z' })
@@ -221,7 +229,7 @@ export class WebhookDeliveryDto {
     type: String,
     nullable: true,
     example: '204',
-    description: 'Status of the last answer, or a code that says why there was none, such as `timeout`.',
+    description: 'The status code of the last response, or an error code such as `timeout` if there was none.',
   })
   readonly lastResult: string | null;
 
@@ -230,7 +238,7 @@ export class WebhookDeliveryDto {
     format: 'date-time',
     nullable: true,
     example: null,
-    description: 'Null when it was delivered, and while the webhook is disabled.',
+    description: 'When the next attempt is due. Null after a successful delivery, and while the webhook is disabled.',
   })
   readonly nextAttemptAt: string | null;
 
@@ -238,18 +246,18 @@ export class WebhookDeliveryDto {
     type: 'integer',
     nullable: true,
     example: 120,
-    description:
-      'Milliseconds until the last answer, or until the attempt was given up. Null before the first attempt.',
+    description: 'The duration of the last attempt in milliseconds. Null before the first attempt.',
   })
   readonly lastDurationMs: number | null;
 }
 
 export class WebhookMessageDto extends WebhookDeliveryDto {
-  @ApiProperty({ description: 'Where it is sent.', example: 'https://hooks.example.com/config' })
+  @ApiProperty({ description: 'The URL that the request is sent to.', example: 'https://hooks.example.com/config' })
   readonly url: string;
 
   @ApiProperty({
-    description: 'The body of the request, the same at each attempt. Texts for people have the names of now.',
+    description:
+      'The request body, which is the same for every attempt. Chat messages use the current user and project names.',
     example: '{"type":"config.changed","timestamp":"2026-01-31T12:00:00.000Z","data":{}}',
   })
   readonly body: string;

@@ -44,12 +44,12 @@ export const webhooksFeature: Feature = {
   encrypted: [encryptedUrls],
   references: [webhookOfProject, senderOfWebhook, deliveryOfWebhook],
   subjects: {
-    // The rest of its address may be secret.
+    // Only the host, because the rest of the URL may be secret.
     webhook: (state, webhookId) => {
       const webhook = state.of(webhooks).get(webhookId);
       return webhook && hostOf(webhook.url);
     },
   },
-  tags: { Webhooks: 'Other systems are told what changes, in the format of Standard Webhooks.' },
+  tags: { Webhooks: 'Notify other systems of changes, in the Standard Webhooks format.' },
   module: async () => (await import('./webhooks.module.js')).WebhooksModule,
 };

@@ -14,10 +14,10 @@ import { webhooksFeature } from './webhooks.feature';
 import { WebhooksService } from './webhooks.service';
 
 const targets = {
-  require: () => Promise.reject(new Error('an address was looked up for nothing')),
+  require: () => Promise.reject(new Error('unexpected address lookup')),
 } as unknown as WebhookTargets;
 
-it('a delivery that waits has no time of another attempt while the webhook is disabled', () => {
+it('shows no next attempt for a pending delivery while the webhook is disabled', () => {
   const machine = aMachineWithMembers(webhooksFeature);
   machine.state.clusterVersion = 2;
   const { consensus } = aConsensus(machine);
@@ -40,7 +40,7 @@ it('a delivery that waits has no time of another attempt while the webhook is di
   expect(listed()).toMatchObject([{ status: 'waiting', nextAttemptAt: expect.any(String) }]);
 });
 
-describe('webhooks in a cluster with a member of an older release', () => {
+describe('webhooks during an upgrade from a release without them', () => {
   const { consensus } = aConsensus(aMachineWithMembers(webhooksFeature));
   const webhooks = new WebhooksService(consensus, targets, {} as WebhookUrls, { maxResponseBytes: 1_000_000 });
   const ids = new WebhookMessageIds(consensus);
@@ -56,17 +56,17 @@ describe('webhooks in a cluster with a member of an older release', () => {
 
   it.each<[string, () => unknown]>([
     ['listed', () => webhooks.list('shop', page, context)],
-    ['shown', () => webhooks.get('shop', 'hook')],
-    ['made', () => webhooks.create('shop', { url: 'https://hooks.example.com/' }, context)],
-    ['changed', () => webhooks.update('shop', 'hook', { url: 'https://hooks.example.com/' }, context)],
+    ['read', () => webhooks.get('shop', 'hook')],
+    ['created', () => webhooks.create('shop', { url: 'https://hooks.example.com/' }, context)],
+    ['updated', () => webhooks.update('shop', 'hook', { url: 'https://hooks.example.com/' }, context)],
     ['deleted', () => webhooks.delete('shop', 'hook', context)],
-    ['brought back', () => webhooks.restore('shop', 'hook', context)],
-    ['given another secret', () => webhooks.rotateSecret('shop', 'hook', context)],
+    ['restored', () => webhooks.restore('shop', 'hook', context)],
+    ['given a new secret', () => webhooks.rotateSecret('shop', 'hook', context)],
     ['tested', () => deliveries.test('shop', 'hook', context)],
-    ['asked for deliveries', () => deliveries.list('shop', 'hook', page)],
-    ['asked for one delivery', () => deliveries.get('shop', 'hook', 'delivery', context)],
-    ['made to send again', () => deliveries.redeliver('shop', 'hook', 'delivery', context)],
-  ])('are not %s yet', async (_what, ask) => {
+    ['queried for deliveries', () => deliveries.list('shop', 'hook', page)],
+    ['queried for one delivery', () => deliveries.get('shop', 'hook', 'delivery', context)],
+    ['redelivered', () => deliveries.redeliver('shop', 'hook', 'delivery', context)],
+  ])('cannot be %s yet', async (_what, ask) => {
     await expect((async () => ask())()).rejects.toMatchObject({ code: 'cluster-upgrading' });
   });
 });

@@ -136,12 +136,12 @@ export class WebhooksService {
     return { ...viewOf(this.consensus.state, webhook), url: this.urls.show(webhook) };
   }
 
-  /** A leader of an older release would skip these events permanently. */
+  /** A leader running an older release would skip these events permanently. */
   #requireSupported(events: readonly string[] = []): void {
     if (securityEventTypes.some((type) => events.includes(type))) this.consensus.requireUnderstood({ since: 4 });
   }
 
-  /** The URL of an update, in the form to store. */
+  /** Validates an updated URL and returns it in its stored form. */
   async #changedUrl(
     projectId: string,
     webhookId: string,
@@ -153,13 +153,13 @@ export class WebhooksService {
     const { state } = this.consensus;
     const webhook = requireWebhook(state, projectId, webhookId);
     const { format, includeEnvironments } = viewOf(state, webhook);
-    // Redirecting the messages of environments needs the same roles as subscribing to them.
+    // Redirecting environment events requires the same roles as subscribing to them.
     if (includeEnvironments && dto.includeEnvironments !== false && url !== this.urls.decrypt(webhook))
       requireAdminEverywhere(state, webhook, context);
     return (dto.format ?? format) === 'slack' ? this.urls.encrypt({ id: webhookId, url }) : url;
   }
 
-  /** A repeated request was checked the first time: the host may have other addresses now. */
+  /** Skips validation for a retry, which was validated the first time. The host may resolve differently now. */
   async #targetOf(url: string, context: RequestContext): Promise<string> {
     return this.consensus.findRepeated(context) ? url : this.targets.require(url);
   }

@@ -15,7 +15,10 @@ export const webhooks = defineTable<WebhookEntity>()({
   isRestorable: true,
 });
 
-/** Belongs to one cluster, like its members. So backups contain no secrets, and a copy of the cluster sends nothing. */
+/**
+ * Specific to one cluster, like its membership. Backups therefore contain no signing secrets, and a copy of the cluster
+ * sends nothing.
+ */
 export const webhookSenders = defineTable<WebhookSenderEntity>()({
   name: 'webhook_senders',
   entity: WebhookSenderEntity,

@@ -4,11 +4,11 @@ import { describeChange, isSameSession, keepGroups } from '../account.rules';
 
 export interface ChangeGroups extends ProvidedGroups {
   readonly userId: string;
-  /** When the provider was asked for them. */
+  /** Identifies the provider session that the groups were read with. */
   readonly askedAt: string;
 }
 
-/** A renewal has found the user in other groups than before. */
+/** Updates a user's groups after an account check found that they changed. */
 export const changeGroups = defineCommand<ChangeGroups, GroupChange>({
   type: 'account.change-groups',
   version: 1,

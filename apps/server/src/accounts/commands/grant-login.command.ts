@@ -5,15 +5,15 @@ import { loginGrants } from '../login-grants.table';
 
 export interface GrantLogin {
   readonly code: string;
-  /** Of what the browser brings back to the program; null when people have typed the code. */
+  /** Hash of the value that the browser returns to the CLI. Null if the user typed the code instead. */
   readonly answerHash: string | null;
-  /** What the program says it runs on; for the audit trail. */
+  /** The machine name reported by the CLI, for the audit log. */
   readonly machine: string;
 }
 
 const validMs = 5 * 60_000;
 
-/** Whoever is logged in lets a program on a machine of theirs begin a login of its own. */
+/** Lets a signed-in user authorize the CLI on their machine to start its own session. */
 export const grantLogin = defineCommand<GrantLogin, { readonly expiresAt: string }>({
   type: 'login-grant.give',
   version: 1,
@@ -24,7 +24,7 @@ export const grantLogin = defineCommand<GrantLogin, { readonly expiresAt: string
     const { id: userId } = requireActor(state, context);
     const held = state.of(loginGrants).get(code);
     if (held && held.expiresAt > at) reject('code-used', 'Somebody has allowed this already: begin anew.');
-    // Each user has one at a time, so nobody can leave many.
+    // Keep one grant per user, so that grants cannot pile up.
     for (const { code: former } of state.of(loginGrants).list('byUser', [userId])) state.of(loginGrants).delete(former);
     const expiresAt = new Date(atMs + validMs).toISOString();
     state.of(loginGrants).put({ code, userId, answerHash, expiresAt, modIndex });

@@ -10,11 +10,11 @@ export interface LinkAccount {
   readonly userId: string;
   /** The hash that the password was checked against. */
   readonly checkedPasswordHash: string;
-  /** Of a random password. System administrators keep their own, for the night when the provider is away. */
+  /** Hash of a random password that replaces the user's. System administrators keep theirs, for provider outages. */
   readonly nextPasswordHash: string;
 }
 
-/** Somebody who had a user before has typed its password once. */
+/** Links an SSO account to an existing user who has confirmed their password. */
 export const linkAccount = defineCommand<LinkAccount, { readonly userId: string }>({
   type: 'account.link',
   version: 1,

@@ -4,11 +4,14 @@ import { accounts } from '../../users/accounts.table';
 export interface NameAccount {
   readonly issuer: string;
   readonly subject: string;
-  /** Null if the provider gives none. */
+  /** Null if the provider returned no name. */
   readonly name: string | null;
 }
 
-/** Keeps what the provider calls the person. Nobody can change it here, so it is safe to show in the place of an address. */
+/**
+ * Stores the user's name from the identity provider. Users cannot edit it here, so it is safe to display instead of the
+ * email address.
+ */
 export const nameAccount = defineCommand<NameAccount, { readonly name: string | null }>({
   type: 'account.name',
   version: 1,

@@ -5,9 +5,9 @@ import { providerSessions } from '../provider-sessions.table';
 
 export interface RefuseAccount {
   readonly userId: string;
-  /** When the provider was asked before. */
+  /** Identifies the provider session that was checked. */
   readonly askedAt: string;
-  /** The provider has refused it for so long that its programs stop too. */
+  /** Also revoke the user's API tokens. Set once the provider has rejected the account for a week. */
   readonly withTokens: boolean;
 }
 

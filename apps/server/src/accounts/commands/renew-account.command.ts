@@ -4,13 +4,16 @@ import { providerSessions } from '../provider-sessions.table';
 
 export interface RenewAccount {
   readonly userId: string;
-  /** When the provider was asked before. */
+  /** Identifies the provider session that was checked. */
   readonly askedAt: string;
-  /** The provider's refresh token for the next time, encrypted. */
+  /** The encrypted refresh token for the next check. */
   readonly token: string;
 }
 
-/** The provider still knows the user. Returns when that was; null if the user has signed in meanwhile. */
+/**
+ * Records that the provider confirmed the account. Returns the confirmation time, or null if the user has signed in
+ * since the check started.
+ */
 export const renewAccount = defineCommand<RenewAccount, { readonly askedAt: string | null }>({
   type: 'account.renew',
   version: 1,

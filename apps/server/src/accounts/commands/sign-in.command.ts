@@ -18,16 +18,22 @@ export interface SignIn extends ProvidedGroups, Omit<OpenedLogin, 'userId'> {
   readonly subject: string;
   readonly email: string;
   readonly name: string | null;
-  /** The provider's refresh token, encrypted. If there is none: empty, or null in entries of earlier releases. */
+  /** The provider's encrypted refresh token. Empty if there is none (null in log entries from earlier releases). */
   readonly token: string | null;
-  /** For somebody who was never here: the new user, whose password nobody knows. Null if the node knew the account. */
+  /**
+   * The ID and random password hash of the user to create on a first sign-in. The hash is null if the account was
+   * already known.
+   */
   readonly newUserId: string;
   readonly newPasswordHash: string | null;
 }
 
 const deleted = 'The user of this account was deleted here. For a day, an administrator can bring it back.';
 
-/** The node has checked with the provider who it is. A new person gets a user without any role. */
+/**
+ * Starts a session for an identity that the node has verified with the provider. A first sign-in creates a user with no
+ * roles.
+ */
 export const signIn = defineCommand<SignIn, GroupChange & { readonly userId: string }>({
   type: 'account.sign-in',
   version: 1,
@@ -35,7 +41,7 @@ export const signIn = defineCommand<SignIn, GroupChange & { readonly userId: str
   requires: anyone,
   apply(state, payload, context) {
     const { issuer, subject } = payload;
-    // That of a deleted user is still there as long as the user can come back.
+    // A deleted user's account is kept for as long as the user can be restored.
     const account = state.withDeleted(accounts).get(issuer, subject);
     if (account && !state.of(users).get(account.userId)) reject('sign-in-refused', deleted);
     const userId = account?.userId ?? createUserFor(state, payload, context);
@@ -58,7 +64,7 @@ function keepSession(
 ): void {
   const sessions = state.of(providerSessions);
   if (token !== null) sessions.put({ userId, token, askedAt, refusedAt: null, modIndex });
-  // Whoever signs in again is there, also for a provider that gives no token this time.
+  // A successful sign-in clears an earlier rejection, even if the provider issued no refresh token.
   else if (sessions.get(userId)?.refusedAt) sessions.delete(userId);
 }
 

@@ -10,7 +10,10 @@ export interface SuspendAccount {
   readonly userId: string;
   /** Identifies the provider session that was checked, so that a later sign-in wins. */
   readonly askedAt: string;
-  /** `rejected`: the provider said no. `unconfirmed`: it failed to say yes in time, and may still do so. */
+  /**
+   * `rejected`: the provider rejected the account. `unconfirmed`: it did not confirm the account in time, but still
+   * may.
+   */
   readonly reason: 'rejected' | 'unconfirmed';
 }
 

@@ -5,12 +5,12 @@ import { anyone, defineCommand } from '../../consensus/command';
 import { loginGrants } from '../login-grants.table';
 
 export interface TakeLogin extends Omit<OpenedLogin, 'userId'> {
-  /** Follows from the secret, which only the program has. */
+  /** Derived from a secret that only the CLI knows. */
   readonly code: string;
   readonly answerHash: string | null;
 }
 
-/** Works once. */
+/** Exchanges a login grant for a session. A grant can be redeemed only once. */
 export const takeLogin = defineCommand<TakeLogin, { readonly userId: string }>({
   type: 'login-grant.take',
   version: 1,

@@ -6,7 +6,7 @@ import { refreshFamilies } from '../../users/refresh-families.table';
 import { users } from '../../users/users.table';
 import { sessionBegun, sessionEnded } from '../session.events';
 
-/** The most logins that a user can have. A further one ends the one that was unused for longest. */
+/** The maximum number of sessions per user. A new session beyond that evicts the least recently used one. */
 export const maxSessionsOfUser = 100;
 
 export interface OpenedLogin {
@@ -35,7 +35,7 @@ export const beginSession = defineCommand<BeginSession, { readonly userId: strin
   audit: ({ userId }) => ({ subject: { type: 'user', id: userId }, summary: 'log in' }),
 });
 
-/** For whoever has proved who they are, in whatever way. */
+/** Creates a session for a user who has been authenticated, by any method. */
 export function openLogin(
   state: WritableState,
   { familyId: id, userId, tokenHash, ttlMs }: OpenedLogin,

@@ -6,7 +6,7 @@ export interface EndSession {
   readonly familyId: string;
 }
 
-/** Any token of the family ends the login, even an older one. Ending it twice is no error. */
+/** Any refresh token of the family ends the session, even an old one. Ending a session twice is not an error. */
 export const endSession = defineCommand<EndSession, { readonly userId: string | null }>({
   type: 'session.end',
   version: 1,

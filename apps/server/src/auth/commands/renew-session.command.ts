@@ -12,7 +12,10 @@ export interface RenewSession {
 
 export interface RenewedSession extends Readonly<Record<string, unknown>> {
   readonly userId: string;
-  /** The token was used before, so the family is deleted. Rejecting the command would undo that. */
+  /**
+   * The token was reused, so the family was deleted. This is a result, because rejecting the command would roll back
+   * the deletion.
+   */
   readonly reused: boolean;
 }
 

@@ -1,6 +1,6 @@
 import { acceptedCodings } from './accepted-codings';
 
-describe('the codings that a caller takes', () => {
+describe('acceptedCodings', () => {
   it.each([
     [undefined, [], true],
     ['', [], true],
@@ -22,12 +22,12 @@ describe('the codings that a caller takes', () => {
     ['identity;q=0.5, gzip;q=0.5', ['gzip'], true],
     ['identity;q=0.1, *;q=0.5', ['br', 'gzip'], true],
     ['*;q=0.2, identity;q=0.3, gzip;q=0.4', ['gzip'], true],
-    // Not what the header is made of: as if it were not there.
+    // Malformed elements are ignored.
     ['gzip;q=1.5, br', ['br'], true],
     ['gzip;level=9', [], true],
     [', ,gzip', ['gzip'], true],
     ['gzip br', [], true],
-  ])('%j: %j, plain bytes: %s', (header, preferred, takesPlain) => {
+  ])('parses %j as %j (accepts uncompressed: %s)', (header, preferred, takesPlain) => {
     expect(acceptedCodings(header)).toEqual({ preferred, takesPlain });
     expect(acceptedCodings(header)).toEqual({ preferred, takesPlain });
   });

@@ -1,24 +1,25 @@
 import { LRUCache } from 'lru-cache';
 
-/** The supported content codings, the one with the smallest results first. */
+/** The supported content codings, best compression first. */
 export const codings = ['br', 'gzip'] as const;
 export type Coding = (typeof codings)[number];
 
 /** The content codings that a client accepts (RFC 9110, section 12.5.3). */
 export interface AcceptedCodings {
-  /** The codings that the client prefers to plain bytes, or accepts equally, the best first. */
+  /** The codings that the client ranks at least as high as no compression, best first. */
   readonly preferred: readonly Coding[];
   readonly takesPlain: boolean;
 }
 
 const onlyPlain: AcceptedCodings = { preferred: [], takesPlain: true };
 
-/** Clients send the same few texts again and again. */
+/** Clients send the same few header values over and over. */
 const known = new LRUCache<string, AcceptedCodings>({ max: 200 });
 const longestKept = 200;
 
 export function acceptedCodings(header: string | undefined): AcceptedCodings {
-  // Clients without the header may not be able to decompress: curl and many libraries do not, unless they asked for it.
+  // A client that omits the header may be unable to decompress. curl and many libraries decompress only if they asked
+  // for it.
   if (header === undefined) return onlyPlain;
   const kept = known.get(header);
   if (kept) return kept;

@@ -3,10 +3,13 @@ import type { Coding } from './accepted-codings';
 import { codings } from './accepted-codings';
 import type { Compressor } from './compressor';
 
-/** The compressed size must be below this part of the plain size, otherwise decompressing is not worth it. */
+/**
+ * A compressed body is used only if it is below this fraction of the original size. Otherwise decompressing is not
+ * worth it.
+ */
 const worthwhile = 0.9;
 
-/** A body in all content codings that were requested. Each is made once. */
+/** Caches the compressed forms of a body. Each requested coding is compressed once. */
 export class CompressedBodies {
   readonly #made = new Map<Coding, Buffer>();
   readonly #underWay = new Map<Coding, Promise<Buffer>>();
@@ -14,11 +17,11 @@ export class CompressedBodies {
   constructor(
     private readonly body: Buffer,
     private readonly compressor: Pick<Compressor, 'compress' | 'isBusy'>,
-    /** Called when more bytes are kept. */
+    /** Called when a compressed body is added to the cache. */
     private readonly onMade: () => void,
   ) {}
 
-  /** The bytes that are kept besides the plain body. */
+  /** The total size of the compressed bodies. */
   get bytes(): number {
     let sum = 0;
     for (const coding of codings) sum += this.#made.get(coding)?.length ?? 0;
@@ -26,8 +29,8 @@ export class CompressedBodies {
   }
 
   /**
-   * The first of these codings that is ready and small enough. If there is none, compression of the best one starts,
-   * unless another body is being compressed. Then a later request starts it, so nothing waits in a queue.
+   * Returns the first preferred coding that is ready and small enough. Starts compressing the best one if it is
+   * missing, unless the compressor is busy. In that case a later request starts it, so nothing queues up.
    */
   ready(preferred: readonly Coding[]): Coding | undefined {
     const [best] = preferred;
@@ -44,7 +47,10 @@ export class CompressedBodies {
     return this.#made.get(coding);
   }
 
-  /** For clients that accept nothing else: waits until it is ready, however large it is. */
+  /**
+   * Compresses the body and waits for the result, whatever its size. Clients that reject uncompressed responses need
+   * this.
+   */
   async make(coding: Coding): Promise<Buffer> {
     const made = this.#made.get(coding) ?? this.#underWay.get(coding);
     if (made) return made;

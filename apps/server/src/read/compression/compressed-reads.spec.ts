@@ -10,7 +10,7 @@ import { createProject } from '../../projects/commands/create-project.command';
 
 const { apiKey, hash, hint } = mintApiKey('shop');
 
-describe('the read API, compressed', () => {
+describe('read API compression', () => {
   let machine: MachineWithLog;
   let { app, events } = {} as ReadApp;
 
@@ -36,7 +36,7 @@ describe('the read API, compressed', () => {
   const large = JSON.stringify('ü'.repeat(2_000));
   const coded = (path: string, codings: string) => get(path).set('Accept-Encoding', codings);
   const ready = (path: string, coding: string) =>
-    eventually(`the answer is ready in ${coding}`, async () => {
+    eventually(`the response is compressed with ${coding}`, async () => {
       const answer = await coded(path, coding).expect(200);
       return answer.headers['content-encoding'] === coding && answer;
     });
@@ -45,7 +45,7 @@ describe('the read API, compressed', () => {
     ['a config', () => `/${apiKey}/large`],
     ['a bare content', () => `/${apiKey}/large?raw=true`],
     ['a whole project', () => `/${apiKey}`],
-  ])('answers %s in each coding under an ETag of its own, and 304 to any of them', async (_what, path) => {
+  ])('serves %s with a distinct ETag per coding, and returns 304 for any of them', async (_what, path) => {
     addConfig(machine, 'shop', 'large', 's1', large);
     const plain = await coded(path(), 'identity').expect(200);
     const etags = [plain.headers['etag']];
@@ -69,13 +69,13 @@ describe('the read API, compressed', () => {
     for (const etag of etags) await coded(path(), 'gzip').set('If-None-Match', String(etag)).expect(200);
   });
 
-  it('compresses even a small body for who refuses it plain, at once', async () => {
+  it('compresses even a small body on the first request if the client rejects identity', async () => {
     const { headers, text } = await coded(`/${apiKey}/app`, 'gzip, identity;q=0').expect(200);
     expect(headers).toMatchObject({ 'content-encoding': 'gzip', etag: expect.stringMatching(/-gzip"$/) });
     expect(text).toBe((await coded(`/${apiKey}/app`, 'gzip').expect(200)).text);
   });
 
-  it.each(['gzip', 'br'])('sends a whole project in pieces, each compressed as it goes: %s', async (coding) => {
+  it.each(['gzip', 'br'])('streams a large project with %s compression', async (coding) => {
     const piece = JSON.stringify('x'.repeat(1024 ** 2));
     for (let place = 0; place < 9; place++) addConfig(machine, 'shop', `large-${place}`, 's1', piece);
     const { body, headers } = await coded(`/${apiKey}`, coding).expect(200);

@@ -5,7 +5,7 @@ import type { Coding } from './accepted-codings';
 
 const brotli = (quality: number) => ({ params: { [constants.BROTLI_PARAM_QUALITY]: quality } });
 
-/** Higher levels take much longer for hardly smaller results. */
+/** Higher levels take much longer and barely reduce the size. */
 const thorough = { br: brotli(5), gzip: { level: 6 } } as const;
 const hasty = { br: brotli(1), gzip: { level: 1 } } as const;
 
@@ -16,13 +16,13 @@ const inOne: Readonly<Record<Coding, (body: Buffer) => Promise<Buffer>>> = {
   gzip: (body) => gzipped(body, thorough.gzip),
 };
 
-/** For bodies that are not cached, and so are compressed again for each client. */
+/** Creates a fast compression stream for bodies that are not cached, and so are compressed again for each client. */
 export const compressing = (coding: Coding): Transform =>
   coding === 'br' ? createBrotliCompress(hasty.br) : createGzip(hasty.gzip);
 
 /**
- * Compresses in the thread pool, one body at a time. The log syncs its file in the same few threads, and a smaller
- * response is no reason to delay a write.
+ * Compresses in the thread pool, one body at a time. The Raft log's fsync shares those few threads, and compression
+ * must not delay a write.
  */
 export class Compressor {
   #waiting = 0;

@@ -17,33 +17,36 @@ const now = (answer: ReturnType<typeof anAnswer>, header: string) => representat
 
 beforeEach(() => (grown = 0));
 
-describe('the representation that is sent', () => {
+describe('choosing a representation', () => {
   it.each([
     ['br, gzip', 'br', brotliDecompressSync],
     ['gzip', 'gzip', gunzipSync],
-  ] as const)('for %s: the plain bytes until %s is ready, which is made once', async (header, coding, unpack) => {
-    const compressor = new Compressor();
-    const compress = jest.spyOn(compressor, 'compress');
-    const answer = anAnswer(large, compressor);
-    expect(now(answer, header)).toEqual({ etag: '"7"', coding: null, body: large });
-    expect(now(answer, header)?.coding).toBeNull();
-    await eventually(() => now(answer, header)?.coding === coding);
-    const { etag, body } = now(answer, header) ?? {};
-    expect(etag).toBe(`"7-${coding}"`);
-    expect(unpack(body ?? '')).toEqual(large);
-    expect(now(answer, header)?.body).toBe(body);
-    expect(compress).toHaveBeenCalledTimes(1);
-    expect([grown, answer.compressed.bytes]).toEqual([1, body?.length]);
-  });
+  ] as const)(
+    'for %s, sends the uncompressed body until %s is ready, and compresses only once',
+    async (header, coding, unpack) => {
+      const compressor = new Compressor();
+      const compress = jest.spyOn(compressor, 'compress');
+      const answer = anAnswer(large, compressor);
+      expect(now(answer, header)).toEqual({ etag: '"7"', coding: null, body: large });
+      expect(now(answer, header)?.coding).toBeNull();
+      await eventually(() => now(answer, header)?.coding === coding);
+      const { etag, body } = now(answer, header) ?? {};
+      expect(etag).toBe(`"7-${coding}"`);
+      expect(unpack(body ?? '')).toEqual(large);
+      expect(now(answer, header)?.body).toBe(body);
+      expect(compress).toHaveBeenCalledTimes(1);
+      expect([grown, answer.compressed.bytes]).toEqual([1, body?.length]);
+    },
+  );
 
-  it('is another coding that the caller takes while the best one is not ready', async () => {
+  it('falls back to another accepted coding while the best one is not ready', async () => {
     const answer = anAnswer(large);
     await answer.compressed.make('gzip');
     expect(now(answer, 'br, gzip')?.coding).toBe('gzip');
     await eventually(() => now(answer, 'br, gzip')?.coding === 'br');
   });
 
-  it('is the plain bytes for small bodies, and for who does not ask', () => {
+  it('does not compress small bodies, or for clients that do not ask', () => {
     const small = anAnswer(large.subarray(1));
     for (const header of ['br, gzip', 'deflate', '']) {
       expect(now(small, header)?.coding).toBeNull();
@@ -52,7 +55,7 @@ describe('the representation that is sent', () => {
     expect(representationNow(anAnswer(large), acceptedCodings(undefined))?.coding).toBeNull();
   });
 
-  it('is the plain bytes where compressing saves nothing, found once', async () => {
+  it('sends an incompressible body uncompressed, and tries only once', async () => {
     const compressor = new Compressor();
     const compress = jest.spyOn(compressor, 'compress');
     const noise = anAnswer(randomBytes(2_000), compressor);
@@ -62,23 +65,29 @@ describe('the representation that is sent', () => {
     expect(compress).toHaveBeenCalledTimes(1);
   });
 
-  it.each([large, large.subarray(1), randomBytes(10)])('waits for who refuses the plain bytes (%#)', async (body) => {
-    const answer = anAnswer(body);
-    const accepted = acceptedCodings('gzip, identity;q=0');
-    expect(representationNow(answer, accepted)).toBeUndefined();
-    const sent = await representationInTime(answer, accepted);
-    expect(sent).toMatchObject({ etag: '"7-gzip"', coding: 'gzip' });
-    expect(gunzipSync(sent.body)).toEqual(body);
-    expect(representationNow(answer, accepted)).toEqual(sent);
-  });
+  it.each([large, large.subarray(1), randomBytes(10)])(
+    'waits for compression if the client rejects identity (%#)',
+    async (body) => {
+      const answer = anAnswer(body);
+      const accepted = acceptedCodings('gzip, identity;q=0');
+      expect(representationNow(answer, accepted)).toBeUndefined();
+      const sent = await representationInTime(answer, accepted);
+      expect(sent).toMatchObject({ etag: '"7-gzip"', coding: 'gzip' });
+      expect(gunzipSync(sent.body)).toEqual(body);
+      expect(representationNow(answer, accepted)).toEqual(sent);
+    },
+  );
 
-  it.each(['*;q=0', 'identity;q=0', 'zstd, *;q=0'])('is the plain bytes for who takes nothing: %s', (header) => {
-    expect(now(anAnswer(large), header)).toEqual({ etag: '"7"', coding: null, body: large });
-  });
+  it.each(['*;q=0', 'identity;q=0', 'zstd, *;q=0'])(
+    'sends the uncompressed body if the client accepts nothing: %s',
+    (header) => {
+      expect(now(anAnswer(large), header)).toEqual({ etag: '"7"', coding: null, body: large });
+    },
+  );
 });
 
-describe('the compressor', () => {
-  it('makes one body at a time, and those who find it busy go on without', async () => {
+describe('Compressor', () => {
+  it('compresses one body at a time, and other requests do not wait for it', async () => {
     const compressor = new Compressor();
     const [one, other] = [anAnswer(large, compressor), anAnswer(large, compressor)];
     now(one, 'gzip');
@@ -91,7 +100,7 @@ describe('the compressor', () => {
     await eventually(() => other.compressed.bytes > 0);
   });
 
-  it('goes on after one that failed', async () => {
+  it('continues after a failure', async () => {
     const compressor = new Compressor();
     const failed = compressor.compress(7 as unknown as Buffer, 'gzip');
     await expect(failed).rejects.toThrow();

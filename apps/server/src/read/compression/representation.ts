@@ -2,7 +2,7 @@ import { etagIn } from '../../common/http/etag';
 import type { PreparedAnswer } from '../prepared-answers';
 import type { AcceptedCodings, Coding } from './accepted-codings';
 
-/** The representation that one client gets. */
+/** The representation sent to one client. */
 export interface SentRepresentation {
   readonly etag: string;
   readonly coding: Coding | null;
@@ -10,8 +10,8 @@ export interface SentRepresentation {
 }
 
 /**
- * Smaller bodies are sent uncompressed. With headers of about 0.9 kB, such a response takes two Ethernet packets at
- * most; compression would save one at best, and every client would have to decompress.
+ * Smaller bodies are sent uncompressed. With about 0.9 kB of headers, such a response fits in two Ethernet packets.
+ * Compression would save one at best, and every client would have to decompress.
  */
 export const compressedFrom = 1024;
 
@@ -22,8 +22,8 @@ const represent = ({ etag, body }: PreparedAnswer, coding: Coding | null, bytes 
 });
 
 /**
- * Returns what can be sent now: the plain bytes while nothing better is ready; undefined if the client refuses those
- * and the accepted coding is not ready.
+ * Returns the representation that can be sent immediately, which is the uncompressed body until a better one is ready.
+ * Returns undefined if the client rejects identity and no accepted coding is ready.
  */
 export function representationNow(
   answer: PreparedAnswer,
@@ -31,14 +31,15 @@ export function representationNow(
 ): SentRepresentation | undefined {
   if (takesPlain && (preferred.length === 0 || answer.body.length < compressedFrom)) return represent(answer, null);
   const [best] = preferred;
-  // A client that accepts nothing gets the plain bytes: the server may disregard the header (RFC 9110, section 12.4.1).
+  // A client that accepts nothing gets the uncompressed body: the server may disregard the header (RFC 9110, section
+  // 12.4.1).
   if (best === undefined) return represent(answer, null);
   const coding = takesPlain ? answer.compressed.ready(preferred) : preferred.find((one) => answer.compressed.get(one));
   if (coding !== undefined) return represent(answer, coding, answer.compressed.get(coding));
   return takesPlain ? represent(answer, null) : undefined;
 }
 
-/** The same, but waits for an accepted coding. */
+/** Like `readyRepresentation`, but waits for an accepted coding. */
 export async function representationInTime(
   answer: PreparedAnswer,
   { preferred }: AcceptedCodings,

@@ -50,17 +50,14 @@ async function answers(way: keyof typeof ways, text: string, prepare?: (response
 const requestText = (line: string, ...headers: string[]) => [line, 'Host: x', ...headers, '', ''].join('\r\n');
 const last = requestText('GET /small HTTP/1.1', 'Connection: close');
 
-describe('the writer of answers', () => {
+describe('ResponseWriter', () => {
   it.each([
-    [
-      'bodies of every kind, one after the other',
-      Object.keys(bodies).map((path) => requestText(`GET ${path} HTTP/1.1`)),
-    ],
+    ['consecutive bodies of every kind', Object.keys(bodies).map((path) => requestText(`GET ${path} HTTP/1.1`))],
     ['HEAD', [requestText('HEAD /small HTTP/1.1'), requestText('HEAD /large HTTP/1.1')]],
     ['304', [requestText('GET /known HTTP/1.1'), requestText('HEAD /known HTTP/1.1')]],
     ['HTTP/1.0', ['GET /small HTTP/1.0\r\n\r\n']],
-    ['HTTP/1.0 that stays', ['GET /small HTTP/1.0\r\nConnection: keep-alive\r\n\r\n']],
-  ])('writes byte for byte what Node would: %s', async (_what, requests) => {
+    ['HTTP/1.0 with keep-alive', ['GET /small HTTP/1.0\r\nConnection: keep-alive\r\n\r\n']],
+  ])('writes the same bytes as Node: %s', async (_what, requests) => {
     const text = [...requests, last].join('');
     const [ours, nodes] = [await answers('ours', text), await answers('nodes', text)];
     expect(ours).toContain('HTTP/1.1 ');
@@ -68,25 +65,25 @@ describe('the writer of answers', () => {
     expect(ours).toBe(nodes);
   });
 
-  it('leaves a connection that is to be closed to Node', async () => {
+  it('falls back to Node for a connection that will be closed', async () => {
     const close = (response: ServerResponse): void => void response.setHeader('Connection', 'close');
     const answer = await answers('ours', requestText('GET /small HTTP/1.1') + last, close);
     expect(answer.match(/HTTP\/1\.1/g)).toHaveLength(1);
     expect(answer).toBe(await answers('nodes', requestText('GET /small HTTP/1.1') + last, close));
   });
 
-  it('is as a rule what writes the head', async () => {
+  it('normally bypasses writeHead', async () => {
     const writeHead = jest.fn();
     const answer = await answers('ours', requestText('GET /small HTTP/1.1') + last, (response) => {
       const own = response.writeHead.bind(response);
       response.writeHead = ((...given: Parameters<typeof own>) => (writeHead(), own(...given))) as never;
     });
     expect(answer.match(/HTTP\/1\.1/g)).toHaveLength(2);
-    // For the last one only, which closes the connection.
+    // Called only for the last request, which closes the connection.
     expect(writeHead).toHaveBeenCalledTimes(1);
   });
 
-  it('takes no constant that would be another header', () => {
+  it('rejects a constant header that contains a line break', () => {
     expect(() => new AnswerWriter(['X-One', '1\r\nX-Two: 2'])).toThrow();
   });
 });

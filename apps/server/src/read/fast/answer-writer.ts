@@ -1,21 +1,21 @@
 import type { ServerResponse } from 'node:http';
 import { validateHeaderName, validateHeaderValue } from 'node:http';
 
-/** The headers that differ between responses: names and values by turns, in the order in which they are sent. */
+/** The headers that differ between responses, as alternating names and values in the order they are sent. */
 export type VaryingHeaders = readonly string[];
 
-/** The property in which Node keeps the head of a response between `writeHead` and sending it. */
+/** Node stores the response head in `_header` between `writeHead` and sending it. */
 type WithHead = ServerResponse & { _header?: string | null; readonly _keepAliveTimeout?: number };
 
 const statusLines = { 200: 'HTTP/1.1 200 OK\r\n', 304: 'HTTP/1.1 304 Not Modified\r\n' } as const;
 
-/** Up to this size, head and body are sent as one string. Copying a larger body is not worth it. */
+/** Up to this size, the head and body are sent as one string. Copying a larger body is not worth it. */
 const largestInOneString = 4 * 1024;
 
 let second = 0;
 let date = '';
 
-/** RFC 9110, section 6.6.1; the same for all answers of a second. */
+/** Returns the Date header (RFC 9110, section 6.6.1), cached for the current second. */
 function dateHeader(): string {
   const now = Date.now();
   if (now - second < 1000 && now >= second) return date;
@@ -24,9 +24,9 @@ function dateHeader(): string {
 }
 
 /**
- * Writes the head of a response as text. `writeHead` checks each character of each header for each request. Here nearly
- * all headers are constants that were checked at the start; the others are numbers, ETags made of numbers, and a
- * checked request id. Unusual cases, such as a connection that is to be closed, use `writeHead`.
+ * Writes the response head as a preformatted string. `writeHead` validates every character of every header on every
+ * request. Here, almost all headers are constants validated at startup, and the rest are numbers, numeric ETags and a
+ * validated request ID. Unusual cases, such as a connection that will be closed, fall back to `writeHead`.
  */
 export class AnswerWriter {
   readonly #constant: string;
@@ -42,12 +42,12 @@ export class AnswerWriter {
     this.#constant = text;
   }
 
-  /** `body` is that of a GET; it is not sent for HEAD. */
+  /** Pass undefined as `body` for a HEAD request. */
   write(response: ServerResponse, status: 200 | 304, varying: VaryingHeaders, body: Buffer | undefined): void {
     if (!this.#writeText(response, status, varying)) response.writeHead(status, [...this.constantHeaders, ...varying]);
     if (body === undefined) response.end();
     else if (body.length > largestInOneString) response.end(body);
-    // Node joins a string to the head and writes both at once. In Latin-1 every byte is one character.
+    // Node concatenates a string body with the head and writes both at once. Latin-1 maps each byte to one character.
     else response.end(body.toString('latin1'), 'latin1');
   }
 

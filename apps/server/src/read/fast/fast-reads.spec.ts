@@ -39,8 +39,8 @@ function fastReads(body: Buffer): FastReads {
   );
 }
 
-describe('a fast read whose answer nobody takes', () => {
-  it('loses the connection, while those who read get their answers', async () => {
+describe('a client that does not read its response', () => {
+  it('is disconnected, while other clients are served', async () => {
     const body = Buffer.alloc(16 * 1024 ** 2, 'x');
     const server = createServer(fastReads(body).before(() => undefined, 2_000)).listen(0, '127.0.0.1');
     await once(server, 'listening');
@@ -63,8 +63,8 @@ describe('a fast read whose answer nobody takes', () => {
   });
 });
 
-describe('the end of a fast read', () => {
-  it('is told as soon as the system has all of it, and as complete', async () => {
+describe('completion of a fast read', () => {
+  it('is reported as soon as the kernel has accepted the whole response', async () => {
     const server = createServer();
     const requests = OpenRequests.of(server).leaveToHandlers();
     const ends: boolean[] = [];
@@ -89,11 +89,11 @@ describe('the end of a fast read', () => {
     }
   });
 
-  it('needs no listener on a response that is written at once', async () => {
+  it('needs no listener if the response is written synchronously', async () => {
     const server = createServer();
     const requests = OpenRequests.of(server).leaveToHandlers();
     const listenedTo: (string | symbol)[] = [];
-    // Before the listener of OpenRequests, so that what it adds is noticed too.
+    // Prepended, so that listeners added by OpenRequests are recorded too.
     server.prependListener('request', (_request, response) =>
       response.on('newListener', (event: string | symbol) => listenedTo.push(event)),
     );
@@ -111,8 +111,8 @@ describe('the end of a fast read', () => {
   });
 });
 
-describe('a request with two Hosts', () => {
-  it('is for the routes, which refuse it', async () => {
+describe('a request with two Host headers', () => {
+  it('falls through to the routes, which reject it', async () => {
     const route = (_request: unknown, response: ServerResponse): void => void response.writeHead(400).end();
     const server = createServer(fastReads(Buffer.from('{}')).before(route, 2_000)).listen(0, '127.0.0.1');
     await once(server, 'listening');

@@ -32,16 +32,16 @@ export interface ReadRecorder {
   onAnswer(request: IncomingMessage, response: ServerResponse, read: AnsweredRead): void;
 }
 
-/** Counts reads against the limit of their API key. */
+/** Counts reads against the rate limit of their API key. */
 export interface ReadLimiter {
   /**
-   * Counts the read and returns the headers about the limit. Returns undefined without counting if the read may exceed
-   * the limit; then the route decides.
+   * Counts the read and returns the rate limit headers. If the read might exceed the limit, returns undefined without
+   * counting it, and the route decides.
    */
   countNow(apiKey: string): readonly (readonly [name: string, value: string])[] | undefined;
 }
 
-/** Is told when a response has been handed to the system, or that it will end later. */
+/** Notified when a response has been handed to the kernel, or when it will finish later. */
 type ResponseEnds = Pick<OpenRequests, 'end' | 'awaitEnd'>;
 
 interface FastRead {
@@ -55,9 +55,9 @@ const cacheControl = ['Cache-Control', 'private, no-cache'];
 const contentType = 'application/json; charset=utf-8';
 
 /**
- * Answers plain reads before they reach Express: with the same barrier, credential, bytes and headers as the route, but
- * without anything that only other requests need. Every other read goes to the route, which answers it or says what is
- * wrong. The node has one of these, and so has each of its read workers.
+ * Serves simple reads before they reach Express. It uses the same barrier, authentication, body and headers as the
+ * route, but skips everything that only other requests need. Any other read falls through to the route, which serves it
+ * or returns the error. The node and each of its read workers have one instance.
  */
 export class FastReads {
   readonly #round = new SharedConfirmation<FastRead>({
@@ -72,10 +72,10 @@ export class FastReads {
     onFailed: (read) => this.#route(read.request, read.response),
     patienceMs,
   });
-  /** Reads that arrive in the same turn of the event loop are answered together, which costs less. */
+  /** Reads that arrive in the same turn of the event loop are served as a batch, which is cheaper. */
   readonly #local: FastRead[] = [];
   readonly #plain: PlainRequests;
-  /** A writer for each header array of `PlainRequests`, of which there are only a few. */
+  /** One writer per header array of `PlainRequests`. There are only a few. */
   readonly #writers = new Map<ReturnType<PlainRequests['headersFor']>, AnswerWriter>();
   #route: Handler = () => undefined;
   #unreadAnswerMs = 0;
@@ -91,7 +91,7 @@ export class FastReads {
     this.#plain = new PlainRequests(settings);
   }
 
-  /** Wraps the handler of all other requests, which tells their end itself. */
+  /** Wraps the handler for all other requests, which reports their completion itself. */
   before(route: Handler, unreadAnswerMs: number, ends = this.#ends): Handler {
     this.#route = route;
     this.#unreadAnswerMs = unreadAnswerMs;
@@ -128,24 +128,25 @@ export class FastReads {
     if (projectId === undefined || !answer || !sent || !counted) return this.#route(request, response);
     (request as Routed).route = target.route;
     const requestId = requestIdOf(request);
-    const known = matchEtag(request.headers['if-none-match'], answer.etag, sent.etag);
+    const matchedEtag = matchEtag(request.headers['if-none-match'], answer.etag, sent.etag);
     const headers = [
       'X-Request-Id',
       requestId,
       'X-Config-Index',
       String(this.source.index),
       'ETag',
-      known ?? sent.etag,
+      matchedEtag ?? sent.etag,
     ];
     for (const [name, value] of counted) headers.push(name, value);
     if (target.level === 'local') headers.push('X-Config-Age', configAge(this.source.ageMs));
-    if (known === undefined) headers.push('Content-Type', contentType, 'Content-Length', String(sent.body.length));
-    if (known === undefined && sent.coding !== null) headers.push('Content-Encoding', sent.coding);
-    const body = known !== undefined || request.method === 'HEAD' ? undefined : sent.body;
-    this.#writerFor(request).write(response, known === undefined ? 200 : 304, headers, body);
+    if (matchedEtag === undefined)
+      headers.push('Content-Type', contentType, 'Content-Length', String(sent.body.length));
+    if (matchedEtag === undefined && sent.coding !== null) headers.push('Content-Encoding', sent.coding);
+    const body = matchedEtag !== undefined || request.method === 'HEAD' ? undefined : sent.body;
+    this.#writerFor(request).write(response, matchedEtag === undefined ? 200 : 304, headers, body);
     tracing()?.recordOf(response, 'read barrier', read.startedAt, { 'config_guardian.level': target.level });
     this.recorder.onAnswer(request, response, { requestId, projectId, startedAt: read.startedAt });
-    // By now the kernel has taken most responses completely.
+    // The kernel has accepted most responses in full by now.
     if (response.writableLength === 0) return this.#ends.end(response);
     this.#ends.awaitEnd(response);
     hangUpOnSlowReader(response, this.#unreadAnswerMs);
@@ -170,7 +171,7 @@ export class FastReads {
     { key, representation, minIndex }: FastTarget,
     { headers }: IncomingMessage,
   ): PreparedAnswer | undefined {
-    // The route knows which of the indexes below `ownFrom` are part of the state; 0 and 1 ask for nothing.
+    // Only the route can tell whether an index below `ownFrom` is part of this state. 0 and 1 impose no requirement.
     if (minIndex > 1 && (minIndex > this.source.index || minIndex < this.source.ownFrom)) return undefined;
     if (key === null) return this.source.projectAtHand(projectId, headers['if-none-match']);
     const row = this.source.config(projectId, key);

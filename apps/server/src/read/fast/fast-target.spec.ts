@@ -37,9 +37,9 @@ describe('fastTarget', () => {
     [`/v1/read/${apiKey}?consistency=local`, {}, { ...all, level: 'local', route: one }],
     ['/v1/read', { 'x-api-key': apiKey }, { ...all, route: none }],
     ['/v1/read?minIndex=7', { 'x-api-key': apiKey }, { ...all, minIndex: 7, route: none }],
-    // Where both parts are there they cannot be mistaken for each other.
+    // With two path segments, a config key that looks like an API key is unambiguous.
     [`/v1/read/${apiKey}/${apiKey}`, {}, { ...plain, key: apiKey, route: two }],
-  ])('%s %j', (url, headers, expected) => {
+  ])('parses %s %j', (url, headers, expected) => {
     expect(targetOf(url, headers)).toEqual(expected);
     expect(targetOf(url, headers, 'HEAD')).toEqual(expected);
   });
@@ -63,9 +63,9 @@ describe('fastTarget', () => {
     ['/v1/read/app', {}],
     [`/V1/read/${apiKey}/app`, {}],
     ['/v1/projects', {}],
-  ])('%s %j is for the routes', (url, headers) => expect(targetOf(url, headers)).toBeUndefined());
+  ])('leaves %s %j to the routes', (url, headers) => expect(targetOf(url, headers)).toBeUndefined());
 
-  it.each(['POST', 'OPTIONS', 'DELETE'])('%s is for the routes', (method) =>
+  it.each(['POST', 'OPTIONS', 'DELETE'])('leaves %s to the routes', (method) =>
     expect(targetOf(`/v1/read/${apiKey}/app`, {}, method)).toBeUndefined(),
   );
 });

@@ -4,20 +4,20 @@ import { isApiKey } from '../../projects/api-key';
 import type { Representation } from '../prepared-answers';
 import { findTarget } from '../read-target.rules';
 
-/** A read in one of the forms that clients use thousands of times a second. */
+/** A read in one of the common forms that the fast path handles. */
 export interface FastTarget {
   readonly apiKey: string;
-  /** Null: all configs of the project. */
+  /** Null to read all configs of the project. */
   readonly key: string | null;
   readonly level: ReadLevel;
   readonly representation: Representation;
-  /** The log index that the answer has to reflect at least. */
+  /** The minimum log index that the response must reflect. */
   readonly minIndex: number;
-  /** The pattern of the route, as Express sets it, for metrics. */
+  /** The route pattern, as Express would set it, for metrics. */
   readonly route: { readonly path: string };
 }
 
-/** Only path parts that need no decoding. One that is no valid key is simply not found. */
+/** Matches only path segments that need no decoding. An invalid key is simply not found. */
 const form = /^\/v1\/read(?:\/([\w.-]+))?(?:\/([\w.-]+))?(?:\?(.*))?$/;
 const withMinIndex = /^(?:(.+)&)?minIndex=(\d{1,16})(?:&(.+))?$/;
 const routes = {
@@ -41,7 +41,7 @@ const queries: ReadonlyMap<string | undefined, ReadOptions> = new Map([
   ['consistency=local&raw=true', localRaw],
 ]);
 
-/** Returns undefined for any other form, valid or not, which the routes handle. */
+/** Returns undefined for any other request, valid or not. The routes handle those. */
 export function fastTarget({ method, url = '', headers }: IncomingMessage): FastTarget | undefined {
   if (method !== 'GET' && method !== 'HEAD') return undefined;
   const [whole, first, second, query] = form.exec(url) ?? [];
@@ -69,7 +69,7 @@ function placeOf(
   if (typeof target === 'string') return undefined;
   if (second !== undefined) return { ...target, route: routes.twoParts };
   if (first === undefined) return { ...target, route: routes.none };
-  // Anything that does not look like an API key was meant as the key of a config.
+  // A segment that does not look like an API key is a config key.
   if (header === undefined && !isApiKey(first)) return undefined;
   return { ...target, route: routes.onePart };
 }

@@ -25,19 +25,19 @@ interface FastWatch {
   readonly response: ServerResponse;
   readonly apiKey: string;
   readonly keys: string | undefined;
-  /** The pattern of the route, for metrics. */
+  /** The route pattern, for metrics. */
   readonly route: { readonly path: string };
   readonly startedAt: number;
 }
 
 const constantHeaders = Object.entries(streamHeaders);
-/** Only forms that need no decoding. */
+/** Matches only URLs that need no decoding. */
 const form = /^\/v1\/watch(?:\/([\w-]+))?(?:\?keys=([\w.,-]+))?$/;
 const [byPath, byHeader] = [{ path: '/v1/watch/:apiKey' }, { path: '/v1/watch' }];
 
 /**
- * Opens streams before they reach Express. Everything that Express and Nest attach to a request is kept as long as the
- * request, and was more than half of the memory of an idle stream. Unusual requests go to the route.
+ * Opens watch streams before they reach Express. Everything that Express and Nest attach to a request lives as long as
+ * the request, and would make up more than half of an idle stream's memory. Unusual requests fall through to the route.
  */
 @Injectable()
 export class FastWatches {
@@ -61,7 +61,7 @@ export class FastWatches {
     this.#plain = new PlainRequests(fastReadSettings(environment));
   }
 
-  /** Wraps the handler of all other requests. */
+  /** Wraps the handler for all other requests. */
   before(route: Handler, unreadAnswerMs: number): Handler {
     this.#route = route;
     this.#unreadAnswerMs = unreadAnswerMs;

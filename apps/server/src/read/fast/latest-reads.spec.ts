@@ -7,7 +7,7 @@ const [one, other] = [`cfg_${'a'.repeat(43)}`, `cfg_${'b'.repeat(43)}`];
 const requestOver = (socket: object, url: string, headers: object = {}, method = 'GET') =>
   ({ method, url, headers, socket }) as unknown as IncomingMessage;
 
-it('answers each request of a connection as if it were the first', () => {
+it('parses each request on a connection independently of the previous one', () => {
   const socket = {};
   const byHeader = { 'x-api-key': one };
   const requests = [
@@ -25,7 +25,7 @@ it('answers each request of a connection as if it were the first', () => {
   }
 });
 
-it('leaves what is no plain read to the routes, also after one for the same address', () => {
+it('leaves other requests to the routes, even after a fast read of the same URL', () => {
   const socket = {};
   const url = `/v1/read/${one}/app`;
   expect(askedRead(requestOver(socket, url))).toBeDefined();
@@ -34,7 +34,7 @@ it('leaves what is no plain read to the routes, also after one for the same addr
   expect(askedRead(requestOver(socket, `/v1/read/${one}x/app`))).toBeUndefined();
 });
 
-it('knows nothing of other connections', () => {
+it('does not share its cache between connections', () => {
   const read = askedRead(requestOver({}, `/v1/read/${one}/app`));
   expect(askedRead(requestOver({}, `/v1/read/${one}/app`))).not.toBe(read);
 });

@@ -4,7 +4,7 @@ import { hashApiKey, isAsLongAsApiKey } from '../../projects/api-key';
 import type { FastTarget } from './fast-target';
 import { fastTarget } from './fast-target';
 
-/** What a plain read asks for, and the hash by which its API key is looked up. */
+/** The target of a fast read, and the hash used to look up its API key. */
 export interface AskedRead {
   readonly target: FastTarget;
   readonly keyHash: string;
@@ -15,14 +15,14 @@ interface LatestRead extends AskedRead {
   readonly header: string | readonly string[] | undefined;
 }
 
-const latest = Symbol('latest plain read of the connection');
+const latest = Symbol('last parsed read');
 type ReadingSocket = Socket & { [latest]?: LatestRead };
 
 /**
- * Returns undefined for requests that the routes handle. A service reads over the same connection again and again, with
- * one API key and often the same config. So the connection keeps the last parsed URL and hashed key: to make them anew would
- * take a thirtieth of the time of a read. Other connections do not see them, so nobody can guess a key by measuring how long
- * a comparison takes.
+ * Parses a fast read, or returns undefined if the routes must handle the request. A service typically reuses one
+ * connection and API key, and often reads the same config, so the last parsed URL and key hash are cached on the
+ * socket. This saves about 3% of the time of a read. The cache is per connection, so comparison timing cannot leak
+ * another client's key.
  */
 export function askedRead(request: IncomingMessage): AskedRead | undefined {
   const { method, url, headers } = request;

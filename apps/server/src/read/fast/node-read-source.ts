@@ -9,7 +9,7 @@ import type { PreparedAnswer, ServedConfig } from '../prepared-answers';
 import { ReadService } from '../read.service';
 import type { ReadSource } from './read-source';
 
-/** The state of this node, in its own process. */
+/** Serves fast reads from the state in the node's main process. */
 @Injectable()
 export class NodeReadSource implements ReadSource {
   constructor(

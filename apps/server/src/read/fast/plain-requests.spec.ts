@@ -13,7 +13,7 @@ const proxied = (proto: string | undefined, remoteAddress = '127.0.0.1') =>
 const plain = (variables: Readonly<Record<string, string>>) =>
   new PlainRequests(fastReadSettings(parseEnvironment(variables)));
 
-describe('a request that comes over a proxy', () => {
+describe('a proxied request', () => {
   const names = (of: PlainRequests, request: IncomingMessage) => of.headersFor(request).map(([name]) => name);
   const secured = 'Strict-Transport-Security';
 
@@ -26,14 +26,14 @@ describe('a request that comes over a proxy', () => {
     ['https', '192.0.2.1', false],
     ['https', 'false', false],
     [undefined, 'true', false],
-  ])('with X-Forwarded-Proto %s and TRUST_PROXY=%s: HTTPS is %s', (proto, trustProxy, isSecure) => {
+  ])('with X-Forwarded-Proto %s and TRUST_PROXY=%s counts as HTTPS: %s', (proto, trustProxy, isSecure) => {
     const requests = plain({ TRUST_PROXY: trustProxy });
     expect(requests.isSecure(proxied(proto))).toBe(isSecure);
     expect(names(requests, proxied(proto)).includes(secured)).toBe(isSecure);
     expect(requests.has(proxied(proto))).toBe(true);
   });
 
-  it('is for the routes, which refuse it, where HTTPS is required and was not used', () => {
+  it('falls through to the routes, which reject it, if HTTPS is required but was not used', () => {
     const requests = plain({ TRUST_PROXY: 'loopback', REQUIRE_HTTPS: 'true' });
     expect(requests.has(proxied('https'))).toBe(true);
     expect(requests.has(proxied('http'))).toBe(false);

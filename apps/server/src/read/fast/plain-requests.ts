@@ -5,7 +5,7 @@ import { namesOneHost } from '../../common/http/host-header';
 import { secureRequests } from '../../common/http/trusted-proxy';
 import { headersOverTls, plainHeaders } from '../../common/http/middleware/security-headers.middleware';
 
-/** The settings that decide which requests can be answered before Express. */
+/** The settings that determine which requests can be served before Express. */
 export type FastReadSettings = Pick<Environment, 'trustProxy' | 'corsOrigins' | 'requireHttps'> & {
   /** Whether this process terminates TLS. */
   readonly isTls: boolean;
@@ -25,13 +25,13 @@ export const fastReadSettings = ({
 
 type Headers = typeof plainHeaders;
 
-/** Recognises requests that need no middleware, and knows the headers of their responses. */
+/** Recognizes requests that need no middleware, and provides their response headers. */
 export class PlainRequests {
   /** The Vary header of the read API. */
   readonly vary: string;
-  /** Whether the client sent it over TLS. */
+  /** Whether the client sent the request over TLS. */
   readonly isSecure: (request: IncomingMessage) => boolean;
-  /** By the Origin of the request; the key undefined stands for none, or one that is not allowed. */
+  /** Keyed by the request's Origin. The key undefined stands for a missing or disallowed origin. */
   readonly #headers: ReadonlyMap<string | undefined, Readonly<Record<'secure' | 'plain', Headers>>>;
 
   constructor(private readonly settings: FastReadSettings) {
@@ -52,7 +52,7 @@ export class PlainRequests {
     return namesOneHost(request) && (!this.settings.requireHttps || this.isSecure(request));
   }
 
-  /** The headers of every response to the request. The same array for all requests of the same kind. */
+  /** Returns the constant response headers for the request. Requests of the same kind share one array. */
   headersFor(request: IncomingMessage): Headers {
     const headers = this.#headers.get(request.headers.origin) ?? this.#headers.get(undefined);
     return headers?.[this.isSecure(request) ? 'secure' : 'plain'] ?? plainHeaders;

@@ -1,33 +1,39 @@
 import type { PreparedAnswer, ServedConfig } from '../prepared-answers';
 
-/** The source of fast reads: the state of the node itself, or its replica in a worker. */
+/** The data source for fast reads: the node's own state, or its replica in a worker. */
 export interface ReadSource {
-  /** False while reads have to go to the route, which knows how to refuse. */
+  /** False while reads must go to the route, which returns the appropriate error. */
   readonly isServing: boolean;
   /** Whether a leader has confirmed this state since the node started. */
   readonly wasConfirmed: boolean;
-  /** Milliseconds since the latest confirmation was requested: an upper bound of the age. */
+  /** Milliseconds since the latest confirmation was requested. An upper bound on staleness. */
   readonly ageMs: number;
   /** The log index of the data. */
   readonly index: number;
-  /** The first log index of this cluster. Only the route knows which lower ones are part of the state. */
+  /** The first log index of this cluster. Only the route can tell which lower indexes are part of the state. */
   readonly ownFrom: number;
   /**
-   * Resolves when the source reflects every write that was acknowledged before the call. All callers that one round
-   * serves get the same promise.
+   * Resolves when the source reflects every write acknowledged before the call. Callers served by the same round share
+   * one promise.
    */
   confirm(): Promise<unknown>;
   /**
-   * Whether the node, or another worker, may have shown a newer state than this one. Then a `local` read has to catch
-   * up first, otherwise a client could see time go backwards on one node.
+   * Whether the node or another worker may have served newer state. If so, a `local` read must catch up first, or a
+   * client could see time go backwards on a single node.
    */
   readonly isBehind: boolean;
-  /** Resolves when the source reflects everything that the node has shown before the call. Shared like `confirm`. */
+  /**
+   * Resolves when the source reflects everything that the node served before the call. The promise is shared, as with
+   * `confirm`.
+   */
   catchUp(): Promise<unknown>;
   projectOf(apiKey: string): string | undefined;
-  /** The same by `hashApiKey` of the key. */
+  /** Like `projectOf`, but takes the result of `hashApiKey`. */
   projectOfHash(keyHash: string): string | undefined;
   config(projectId: string, key: string): ServedConfig | undefined;
-  /** All configs of a project, if that response is ready, or if the caller names its ETag and needs no body. */
+  /**
+   * Returns the response with all configs of a project if it is cached, or if the client's ETag matches and no body is
+   * needed.
+   */
   projectAtHand(projectId: string, ifNoneMatch: string | undefined): PreparedAnswer | undefined;
 }

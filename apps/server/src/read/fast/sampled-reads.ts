@@ -5,10 +5,13 @@ import { accessLine } from '../../common/http/middleware/access-log.middleware';
 import { tracing } from '../../common/tracing';
 import type { AnsweredRead, ReadRecorder } from './fast-reads';
 
-/** A log line for each read would cost more than the read. One in this many is logged, and says so. */
+/**
+ * Logging a read would cost more than serving it, so only one in this many is logged. The log line includes the sample
+ * rate.
+ */
 export const sampledOneOf = 1000;
 
-/** The access log of successful reads. */
+/** The sampled access log for successful reads. */
 @Injectable()
 export class SampledReads implements ReadRecorder {
   #count = 0;

@@ -14,7 +14,7 @@ function settling(): Settling {
   return { promise, resolve, reject };
 }
 
-describe('waiting for a confirmed round together', () => {
+describe('SharedConfirmation', () => {
   let round: Settling;
   let told: string[];
   let together: SharedConfirmation<string>;
@@ -35,8 +35,8 @@ describe('waiting for a confirmed round together', () => {
     jest.useRealTimers();
   });
 
-  it('tells all of a round when it is over, and those of the next one when that is', async () => {
-    // Connections of suites that ran before may set timers too, so only those of the rounds are looked at.
+  it('notifies each waiter when its own round completes', async () => {
+    // Connections left by earlier suites may set timers too, so check only the timers of the rounds.
     const [set, cleared] = [jest.spyOn(globalThis, 'setTimeout'), jest.spyOn(globalThis, 'clearTimeout')];
     together.add('a');
     together.add('b');
@@ -55,14 +55,14 @@ describe('waiting for a confirmed round together', () => {
     for (const { value } of timers) expect(cleared).toHaveBeenCalledWith(value);
   });
 
-  it('tells of a round that failed', async () => {
+  it('reports a failed round', async () => {
     together.add('a');
     round.reject(new Error('no leader'));
     await jest.advanceTimersByTimeAsync(0);
     expect(told).toEqual(['a failed']);
   });
 
-  it('does not wait longer than it has patience, and tells once', async () => {
+  it('fails after the timeout, and notifies each waiter only once', async () => {
     together.add('a');
     await jest.advanceTimersByTimeAsync(99);
     expect(told).toEqual([]);
@@ -72,7 +72,7 @@ describe('waiting for a confirmed round together', () => {
     expect(told).toEqual(['a failed']);
   });
 
-  it('begins anew for who comes after a round that took too long, although the round is the same', async () => {
+  it('restarts the timeout for a waiter that joins a round after it timed out', async () => {
     together.add('a');
     await jest.advanceTimersByTimeAsync(100);
     together.add('b');

@@ -1,25 +1,25 @@
 /**
- * A healthy cluster confirms within a few milliseconds. If it takes much longer, the routes take over, which know how
- * to refuse. The limit is long enough for a process that is only busy, because the routes would make it busier.
+ * A healthy cluster confirms within a few milliseconds. After this timeout the routes take over and return the
+ * appropriate error. It is long enough for a process that is merely busy, because the routes would add to its load.
  */
 export const patienceMs = 500;
 
-/** The requests that wait for the same round. */
+/** The requests waiting for the same round. */
 interface Round<Waiting> {
   readonly promise: Promise<unknown>;
   readonly waiting: Waiting[];
 }
 
 export interface RoundParts<Waiting> {
-  /** Returns the same promise for all callers that one round serves. */
+  /** Returns the same promise to all callers served by one round. */
   readonly confirm: () => Promise<unknown>;
   readonly onConfirmed: (waiting: Waiting) => void;
-  /** The round failed, or took too long. */
+  /** Called if the round fails or times out. */
   readonly onFailed: (waiting: Waiting) => void;
   readonly patienceMs: number;
 }
 
-/** Waits for a confirmed round for many requests at once, with one promise and one timer. */
+/** Lets many requests wait for a read barrier round with a single promise and timer. */
 export class SharedConfirmation<Waiting> {
   #newest: Round<Waiting> | undefined;
 

@@ -6,15 +6,15 @@ import { ChangeRing } from './change-ring';
 
 const aChange = (key: string, version = 1, content: string | null = '1') => ({ key, version, content });
 
-/** Everything in the project after the index. */
+/** Returns all changes in the project after the index. */
 function all(ring: ChangeRing, projectId: string, index: number) {
   const found = [];
   for (let next = ring.after(projectId, index); next; next = ring.after(projectId, next.index)) found.push(next);
   return found;
 }
 
-describe('the ring of changes', () => {
-  it('tells what came after an index, by project', () => {
+describe('ChangeRing', () => {
+  it('returns the changes after an index, per project', () => {
     const ring = new ChangeRing();
     ring.add(3, 'p', aChange('a'));
     ring.add(5, 'other', aChange('a'));
@@ -29,7 +29,7 @@ describe('the ring of changes', () => {
     expect(all(ring, 'nobody', 0)).toEqual([]);
   });
 
-  it('keeps all changes of one index together', () => {
+  it('groups the changes of one index', () => {
     const ring = new ChangeRing();
     for (const key of ['a', 'b', 'c']) ring.add(4, 'p', aChange(key));
     ring.add(5, 'p', aChange('d'));
@@ -39,7 +39,7 @@ describe('the ring of changes', () => {
   it.each([
     ['changes', { changes: 3, bytes: 1e9 }],
     ['bytes', { changes: 1e9, bytes: 1_000 }],
-  ])('drops the oldest when there are too many %s, and says from where on it is whole', (_what, bounds) => {
+  ])('evicts the oldest changes when there are too many %s, and raises the floor', (_what, bounds) => {
     const ring = new ChangeRing(bounds);
     for (let index = 1; index <= 5; index += 1) ring.add(index, `p${index % 2}`, aChange('a'));
     expect([ring.floorOf('p1'), ring.floorOf('p0'), ring.floorOf('p2')]).toEqual([1, 2, 0]);
@@ -47,14 +47,14 @@ describe('the ring of changes', () => {
     expect(all(ring, 'p0', ring.floorOf('p0')).map(({ index }) => index)).toEqual([4]);
   });
 
-  it('holds nothing that is larger than itself', () => {
+  it('drops a change that is larger than the ring', () => {
     const ring = new ChangeRing({ changes: 10, bytes: 1_000 });
     ring.add(1, 'p', aChange('a'));
     ring.add(2, 'p', aChange('a', 2, 'x'.repeat(1_000)));
     expect([ring.floorOf('p'), all(ring, 'p', 0)]).toEqual([2, []]);
   });
 
-  it('begins anew where a state was loaded as a whole', () => {
+  it('resets when the state is replaced', () => {
     const events = new DomainEvents();
     const ring = ChangeRing.from(events);
     ring.add(4, 'p', aChange('a'));
@@ -62,14 +62,14 @@ describe('the ring of changes', () => {
     expect([ring.floorOf('p'), all(ring, 'p', 0)]).toEqual([1_000_000_004, []]);
   });
 
-  it('loses nothing of a project that is quiet while others are busy', () => {
+  it('does not raise the floor of a quiet project when others are busy', () => {
     const ring = new ChangeRing({ changes: 3, bytes: 1e9 });
     ring.restart(10);
     for (let index = 11; index <= 20; index += 1) ring.add(index, 'busy', aChange('a'));
     expect([ring.floorOf('busy'), ring.floorOf('quiet')]).toEqual([17, 10]);
   });
 
-  it('keeps nothing of a deleted project, not even where its changes were dropped', () => {
+  it('forgets a deleted project, including its floor', () => {
     const events = new DomainEvents();
     const ring = ChangeRing.from(events, { changes: 2, bytes: 1e9 });
     for (let index = 1; index <= 4; index += 1) ring.add(index, 'deleted', aChange('a'));
@@ -79,7 +79,7 @@ describe('the ring of changes', () => {
     expect(all(ring, 'p', 6).map(({ index }) => index)).toEqual([7, 8]);
   });
 
-  it('has every change above its floor exactly once, in order, whatever was added', () => {
+  it('returns every change above the floor exactly once and in order', () => {
     const step = fc.record({ project: fc.integer({ min: 0, max: 3 }), skip: fc.integer({ min: 0, max: 2 }) });
     fc.assert(
       fc.property(fc.array(step, { maxLength: 200 }), fc.integer({ min: 1, max: 40 }), (steps, bound) => {

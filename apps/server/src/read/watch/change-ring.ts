@@ -5,13 +5,16 @@ import type { DomainEvents } from '../../consensus/domain-events';
 import { projectDeleted, projectRestored } from '../../projects/project.events';
 import { Fifo } from './fifo';
 
-/** A change as it is kept for streams. */
+/** A config change as buffered for watch streams. */
 export interface ToldChange extends Omit<ConfigChange, 'referring'> {
-  /** For services, where that is another text; null if this node does not know a secret in it, or the entry is too large. */
+  /**
+   * The content with secrets resolved, if it has references. Null if this node cannot decrypt one, or the log entry is
+   * too large.
+   */
   readonly filled?: string | null;
 }
 
-/** All changes by one log entry in one project. */
+/** All changes made by one log entry in one project. */
 export interface ToldChanges extends ChangesOfIndex {
   readonly changes: readonly ToldChange[];
 }
@@ -21,7 +24,7 @@ interface Kept extends ToldChanges {
   readonly changes: ToldChange[];
 }
 
-/** Gives the content of a config with the values of its secrets. */
+/** Returns a config's content with its secret references resolved. */
 type Fill = (config: ConfigEntity) => string | null;
 
 export interface RingBounds {
@@ -32,8 +35,8 @@ export interface RingBounds {
 
 const defaultBounds: RingBounds = { changes: 65_536, bytes: 128 * 1024 ** 2 };
 /**
- * Limit for one log entry. Rotating a secret changes up to a thousand configs, each of which can expand to a megabyte.
- * Beyond the limit, streams get a `resync`, which is sent in pieces.
+ * Limit per log entry. Rotating a secret changes up to a thousand configs, each of which can expand to a megabyte.
+ * Beyond the limit, streams get a `resync`, which is sent in chunks.
  */
 const maxFilledCharacters = 8 * 1024 ** 2;
 const changeOverhead = 300;
@@ -42,15 +45,15 @@ const sizeOf = ({ key, content, filled }: ToldChange): number =>
   2 * (key.length + (content?.length ?? 0) + (filled?.length ?? 0)) + changeOverhead;
 
 /**
- * The latest changes of configs, by project and log index, to answer what came after an index. Each project has a
- * floor: changes up to it were dropped, or came with a state that was loaded as a whole.
+ * A ring buffer of recent config changes, indexed by project and log index. Each project has a floor: changes at or
+ * below it are unavailable, because they were evicted or were part of a loaded snapshot.
  */
 export class ChangeRing {
   readonly #projects = new Map<string, Fifo<Kept>>();
   readonly #all = new Fifo<Kept>();
-  /** The index at which the state was loaded as a whole. */
+  /** The index at which the state was last loaded from a snapshot. */
   #loadedAt = 0;
-  /** The latest dropped change of each project. One that was deleted and is back begins anew. */
+  /** The index of each project's latest evicted change. A restored project starts at the index of its restore. */
   readonly #droppedAt = new Map<string, number>();
   #changes = 0;
   #bytes = 0;
@@ -73,12 +76,12 @@ export class ChangeRing {
     return ring;
   }
 
-  /** The lowest index from which the ring knows all later changes of the project. */
+  /** Returns the lowest index after which the ring has all changes of the project. */
   floorOf(projectId: string): number {
     return this.#droppedAt.get(projectId) ?? this.#loadedAt;
   }
 
-  /** In log order. Changes of one index in one project come one after the other. */
+  /** Changes must be added in log order, and those with the same index and project must be consecutive. */
   add(index: number, projectId: string, change: ToldChange): void {
     const ofProject = this.#projects.get(projectId) ?? new Fifo<Kept>();
     const last = ofProject.at(ofProject.length - 1);
@@ -94,12 +97,12 @@ export class ChangeRing {
     while (this.#changes > this.bounds.changes || this.#bytes > this.bounds.bytes) this.#dropOldest();
   }
 
-  /** The first changes in the project after the index, if there were any. */
+  /** Returns the project's next group of changes after the index, if any. */
   after(projectId: string, index: number): ToldChanges | undefined {
     const ofProject = this.#projects.get(projectId);
     if (!ofProject) return undefined;
     let [low, high] = [0, ofProject.length];
-    // Often there is nothing new, because a stream asks again after each event.
+    // Fast path: there is usually nothing new, because a stream checks again after each event.
     if ((ofProject.at(high - 1)?.index ?? 0) <= index) return undefined;
     while (low < high) {
       const middle = (low + high) >>> 1;
@@ -109,7 +112,7 @@ export class ChangeRing {
     return ofProject.at(low);
   }
 
-  /** Forgets everything: the state was loaded at this index, without the changes that led there. */
+  /** Clears the ring, because the state was loaded at this index without the changes leading up to it. */
   restart(floor: number): void {
     this.#projects.clear();
     this.#all.clear();
@@ -119,7 +122,7 @@ export class ChangeRing {
     this.#loadedAt = floor;
   }
 
-  /** Forgets a deleted project. Its changes in the common queue are dropped in their turn. */
+  /** Forgets a deleted project. Its entries stay in the shared queue until they are evicted. */
   #forget(projectId: string): void {
     this.#projects.delete(projectId);
     this.#droppedAt.delete(projectId);

@@ -3,22 +3,22 @@ import { textInOwnMemory } from '../../common/own-memory';
 import { plainText } from '../project-text';
 import type { ToldChange, ToldChanges } from './change-ring';
 
-/** Streams want a change at the same time, so it is kept only until the slower ones have it too. */
+/** Streams need a change at about the same time, so a frame only has to stay cached until the slower ones catch up. */
 const cacheBytes = 8 * 1024 ** 2;
 const entryOverhead = 200;
 
-/** The watched keys; null for all of the project. */
+/** The watched config keys, or null for the whole project. */
 export type WatchedKeys = ReadonlySet<string> | null;
 
-/** Who reads a stream: services get the values of secrets, people the references to them. */
-export type Audience = 'services' | 'people';
+/** The consumer of a stream. Services get secrets resolved; users get the references. */
+export type Audience = 'services' | 'users';
 
 const changeText = ({ key, version, content }: ToldChange): string =>
   content === null
     ? `{"key":${JSON.stringify(key)},"version":${version},"deleted":true}`
     : plainText({ key, version, content });
 
-/** An event is one line of data, because canonical text has no line breaks. */
+/** The data fits on one line, because canonical JSON has no line breaks. */
 function encode(index: number, changes: readonly ToldChange[]): Buffer {
   const [first, ...others] = changes;
   const isOne = first !== undefined && others.length === 0;
@@ -28,7 +28,7 @@ function encode(index: number, changes: readonly ToldChange[]): Buffer {
 
 const withValues = (change: ToldChange): ToldChange => ({ ...change, content: change.filled ?? change.content });
 
-/** Encodes events as they are sent, once for all watchers of this kind. */
+/** Encodes server-sent events, once for all watchers of the same audience. */
 export class EventFrames {
   readonly #whole = new LRUCache<ToldChanges, Buffer>({
     maxSize: cacheBytes,
@@ -38,8 +38,8 @@ export class EventFrames {
   constructor(private readonly audience: Audience) {}
 
   /**
-   * Undefined if the event contains none of the watched keys. Null if this node did not know the value of a secret in it: only the
-   * present state can be told then.
+   * Returns undefined if the event contains none of the watched keys. Returns null if this node could not resolve a
+   * secret in it, in which case the stream must resync.
    */
   of(event: ToldChanges, keys: WatchedKeys): Buffer | null | undefined {
     const { index, changes } = event;
@@ -55,24 +55,24 @@ export class EventFrames {
   }
 
   #shown(changes: readonly ToldChange[]): readonly ToldChange[] {
-    return this.audience === 'people' ? changes : changes.map(withValues);
+    return this.audience === 'users' ? changes : changes.map(withValues);
   }
 }
 
-/** All values that are watched, as the read API shows them. */
+/** Yields a resync event with all watched configs, in the format of the read API. */
 export function* resyncFrames(index: number, project: Iterable<Buffer | string>): Generator<Buffer | string> {
   yield `id: ${index}\nevent: resync\ndata: `;
   yield* project;
   yield '\n\n';
 }
 
-/** Tells a client how to reconnect, and its position before the first event. */
+/** The first frame of a stream. It sets the client's reconnect delay and starting position. */
 export const greeting = (position: number, retryMs: number): string =>
   `: watching\nretry: ${retryMs}\n${position < 0 ? '' : `id: ${position}\n`}\n`;
 
 /**
- * A comment as a sign of life, the age of this node's state in milliseconds, and the position: nothing more happened
- * up to there. An EventSource ignores the age.
+ * A keep-alive comment, the age of this node's state in milliseconds, and the position up to which there are no further
+ * events. EventSource ignores the age.
  */
 export const heartbeat = (position: number, ageMs: number): string =>
   `: still here\n${Number.isFinite(ageMs) ? `age: ${Math.ceil(ageMs)}\n` : ''}id: ${position}\n\n`;

@@ -1,4 +1,4 @@
-/** A queue with access by position. */
+/** A queue with random access. */
 export class Fifo<Item> {
   #items: (Item | undefined)[] = [];
   #start = 0;
@@ -7,7 +7,7 @@ export class Fifo<Item> {
     return this.#items.length - this.#start;
   }
 
-  /** Place 0 is the oldest. */
+  /** Position 0 is the oldest item. */
   at(place: number): Item | undefined {
     return this.#items[this.#start + place];
   }
@@ -20,7 +20,7 @@ export class Fifo<Item> {
     if (this.length === 0) return undefined;
     const item = this.#items[this.#start];
     this.#items[this.#start++] = undefined;
-    // Compacts when half of the array is unused, so that each item is moved about once.
+    // Compact when half of the array is unused, so that each item is moved about once.
     if (this.#start * 2 > this.#items.length) {
       this.#items = this.#items.slice(this.#start);
       this.#start = 0;

@@ -9,7 +9,7 @@ import { requireMember } from '../../roles/roles.permissions';
 import { streamHeaders, WatchStreams } from './watch-streams';
 import type { WatchQuery } from './watch.dto';
 
-/** Streams for users, which end with their token, login or role. */
+/** Watch streams for project members. A stream ends when the user's token, session or role does. */
 @Injectable()
 export class MemberWatches {
   constructor(
@@ -21,7 +21,7 @@ export class MemberWatches {
   async open(projectId: string, { keys }: WatchQuery, request: ContextRequest, response: Response): Promise<void> {
     const credential = await this.authentication.verify(request);
     const refusal = () => this.#refusal(credential, projectId);
-    // The guard admitted the user a moment ago, but the role may have changed since.
+    // The guard has just admitted the user, but their role may have changed since.
     const why = refusal();
     if (why) throw why;
     response.setHeader('X-Config-Index', this.consensus.appliedIndex);

@@ -2,25 +2,25 @@ import { appliedOf, positionOf, scopeOf } from './stream-position.rules';
 
 const keys = (...names: string[]) => new Set(names);
 
-describe('the position of a client', () => {
+describe('positionOf', () => {
   const whole = scopeOf('staging', null);
   const some = scopeOf('staging', keys('a', 'b'));
 
   it.each<[string, string | string[] | undefined, number | undefined]>([
-    ['is unknown without an id', undefined, undefined],
-    ['is unknown with an empty id', '', undefined],
-    ['is the id', '42', 42],
-    ['is the id when its scope is the same', `42-${some}`, 42],
-    ['is the id when the client knew the whole project', `42-${whole}`, 42],
-    ['is nowhere when the client knew another project', `42-${scopeOf('production', null)}`, -1],
-    ['is nowhere when the client knew fewer configs', `42-${scopeOf('staging', keys('a'))}`, -1],
-    ['is nowhere with 0', '0', -1],
-    ['is nowhere with 0 of the same scope', `0-${some}`, -1],
-    ['is nowhere with a scope that is none', '42-', -1],
-    ['is nowhere with half a scope', `42-${some.slice(0, -1)}`, -1],
-    ['is nowhere with an index that no number holds', '9999999999999999', -1],
-    ['is nowhere with another text', 'latest', -1],
-    ['is nowhere with two ids', ['42', '43'], -1],
+    ['is undefined without an ID', undefined, undefined],
+    ['is undefined for an empty ID', '', undefined],
+    ['is the ID', '42', 42],
+    ['is the ID if the scope matches', `42-${some}`, 42],
+    ['is the ID if the client watched the whole project', `42-${whole}`, 42],
+    ['is -1 if the client watched another project', `42-${scopeOf('production', null)}`, -1],
+    ['is -1 if the client watched fewer configs', `42-${scopeOf('staging', keys('a'))}`, -1],
+    ['is -1 for 0', '0', -1],
+    ['is -1 for 0 with a matching scope', `0-${some}`, -1],
+    ['is -1 for an empty scope', '42-', -1],
+    ['is -1 for a truncated scope', `42-${some.slice(0, -1)}`, -1],
+    ['is -1 for an index that is not a safe integer', '9999999999999999', -1],
+    ['is -1 for a non-numeric ID', 'latest', -1],
+    ['is -1 for two IDs', ['42', '43'], -1],
   ])('%s', (_what, lastEventId, position) => expect(positionOf(lastEventId, some)).toBe(position));
 
   it('does not depend on the order of the keys', () => {
@@ -29,7 +29,7 @@ describe('the position of a client', () => {
   });
 });
 
-describe('what a client has applied', () => {
+describe('appliedOf', () => {
   it.each<[string | string[] | undefined, number]>([
     [undefined, 42],
     ['7', 7],
@@ -37,5 +37,5 @@ describe('what a client has applied', () => {
     ['43', 42],
     ['all', 42],
     [['1', '2'], 42],
-  ])('%j, when it knows 42: %i', (header, applied) => expect(appliedOf(header, 42)).toBe(applied));
+  ])('parses %j as %i for a client at position 42', (header, applied) => expect(appliedOf(header, 42)).toBe(applied));
 });

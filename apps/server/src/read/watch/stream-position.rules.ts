@@ -2,26 +2,27 @@ import { indexPattern } from '../../common/http/read-query';
 import { markOf, projectMark } from '../../projects/project-mark';
 import type { WatchedKeys } from './event-frames';
 
-/** Names what a stream is about: the mark of its project and, if it watches only some configs, that of their keys. */
+/** Identifies what a stream watches: a hash of the project, plus a hash of the keys if it watches only some configs. */
 export function scopeOf(projectId: string, keys: WatchedKeys): string {
   const project = projectMark(projectId);
   return keys === null ? project : `${project}-${markOf([...keys].sort().join())}`;
 }
 
-/** Whoever knew the whole project knows each of its configs. */
+/** A project's scope covers any selection of its configs. */
 const covers = (known: string, wanted: string): boolean => wanted === known || wanted.startsWith(`${known}-`);
 
 /**
- * The log index up to which a client has applied everything, from its X-Config-Applied. Whoever does not send it has applied
- * what it knows.
+ * Returns the log index up to which the client has applied all changes, from X-Config-Applied. Without the header, the
+ * client is assumed to have applied everything it received.
  */
 export const appliedOf = (header: string | readonly string[] | undefined, known: number): number =>
   typeof header === 'string' && indexPattern.test(header) ? Math.min(Number(header), known) : known;
 
 /**
- * The log index up to which a client knows everything, from its Last-Event-ID: an event id, to which it may add the scope of
- * the stream that gave it, `42-SCOPE`. Undefined without one: the client wants changes from now on. -1 if it knows nothing,
- * knows something else than this stream is about, or names an index that no node has given: it gets everything.
+ * Parses Last-Event-ID into the log index up to which the client has all changes. The header is an event ID, optionally
+ * followed by the scope of the stream it came from: `42-SCOPE`. Returns undefined without the header, meaning changes
+ * from now on. Returns -1, meaning a full resync, if the client has nothing, has a different scope, or sent an invalid
+ * index.
  */
 export function positionOf(lastEventId: string | readonly string[] | undefined, scope: string): number | undefined {
   if (lastEventId === undefined || lastEventId === '') return undefined;

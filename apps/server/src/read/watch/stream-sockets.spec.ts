@@ -6,7 +6,7 @@ import { connect } from 'node:net';
 import { setImmediate as turn } from 'node:timers/promises';
 import { StreamSockets } from './stream-sockets';
 
-/** Ends as soon as somebody listens, as one does whose client is gone. */
+/** A socket whose client has disconnected. It ends as soon as it is polled while not paused. */
 class GoneSocket extends EventEmitter {
   isHeard = true;
   hasEnded = false;
@@ -35,8 +35,8 @@ function opened(count: number): readonly GoneSocket[] {
   });
 }
 
-describe('streams whose clients all go at the same moment', () => {
-  it('end a few in each turn of the event loop, until the last one has ended', async () => {
+describe('a mass disconnect of streams', () => {
+  it('ends a limited number of streams per event loop turn until all have ended', async () => {
     const sockets = opened(1_000);
     const endsOfTurns: number[] = [];
     for (let turns = 0; turns < 100 && sockets.some(({ hasEnded }) => !hasEnded); turns++) {
@@ -47,7 +47,7 @@ describe('streams whose clients all go at the same moment', () => {
     expect(Math.max(...endsOfTurns)).toBeLessThanOrEqual(100);
   });
 
-  it('end a few in each turn, also when most go while the first are dealt with', async () => {
+  it('keeps the limit if a second wave follows the first', async () => {
     const sockets = opened(1_000);
     const endsOfTurns: number[] = [];
     for (let turns = 0; turns < 100 && sockets.some(({ hasEnded }) => !hasEnded); turns++) {
@@ -59,14 +59,14 @@ describe('streams whose clients all go at the same moment', () => {
     expect(Math.max(...endsOfTurns)).toBeLessThanOrEqual(100);
   });
 
-  it('are all listened to again when only some have gone', async () => {
+  it('resumes the remaining sockets afterwards', async () => {
     const sockets = opened(400);
     for (const socket of sockets.slice(0, 60)) socket.tell();
     for (let turns = 0; turns < 20; turns++) await turn();
     expect(sockets.filter(({ isHeard, hasEnded }) => !isHeard && !hasEnded)).toEqual([]);
   });
 
-  it('leave the others on a real server as they were', async () => {
+  it('does not affect the remaining streams on a real server', async () => {
     const streams = new StreamSockets();
     const open = new Set<ServerResponse>();
     const server = createServer((_request, response) => {

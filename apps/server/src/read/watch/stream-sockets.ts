@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import { DenseSet } from '../../common/dense-set';
 
-/** How many connections may end in one turn of the event loop. Each costs a tenth of a millisecond. */
+/** Maximum disconnects handled per turn of the event loop. Each costs about 0.1 ms. */
 const mostEnds = 50;
 
 interface Heard {
@@ -10,9 +10,9 @@ interface Heard {
 }
 
 /**
- * The connections of all streams. When a load balancer or a network fails, thousands of them end at the same moment, and the event
- * loop tells of all before anybody else has a turn. So after the first ones this stops to listen to the others, and listens to a
- * few more in each following turn.
+ * Throttles disconnect handling for all streams. When a load balancer or network fails, thousands of connections end at
+ * once, and the event loop would process them all before any other work. So after the first batch, the remaining
+ * sockets are paused, and a few are resumed in each following turn.
  */
 export class StreamSockets {
   readonly #open = new DenseSet<Heard>();
@@ -23,7 +23,7 @@ export class StreamSockets {
   add(socket: Socket): void {
     const place = this.#open.add({ socket, isHeard: true });
     let hasEnded = false;
-    // The event `close` comes only when the loop has told of all others.
+    // Listen for `end` too, because `close` fires only after the event loop has processed all other sockets.
     const end = (): void => {
       if (hasEnded) return;
       hasEnded = true;

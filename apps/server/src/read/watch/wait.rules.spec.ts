@@ -1,7 +1,7 @@
 import { waitOf } from './wait.rules';
 
-describe('what a read that waits asks for', () => {
-  it('is nothing without waitIndex, and 30 s without a time', () => {
+describe('long polling parameters', () => {
+  it('do not wait without waitIndex, and default to 30 s', () => {
     expect(waitOf({})).toBeUndefined();
     expect(waitOf({ waitIndex: '7' })).toEqual({ afterIndex: 7, waitMs: 30_000 });
     expect(waitOf({ waitIndex: '7', wait: '0s' })).toEqual({ afterIndex: 7, waitMs: 0 });
@@ -9,7 +9,7 @@ describe('what a read that waits asks for', () => {
   });
 
   it.each([{ wait: '1s' }, { waitIndex: '7', wait: '301s' }, { waitIndex: '7', wait: '9999999999999999s' }])(
-    'is refused as %j',
+    'are rejected for %j',
     (query) => expect(() => waitOf(query)).toThrow(expect.objectContaining({ code: 'validation-failed' })),
   );
 });

@@ -1,17 +1,17 @@
 import { reject } from '../../common/problems/rejected';
 import { parseDuration } from '../../common/settings/units';
 
-/** The parameters of a read that waits for a change after an index. */
+/** The parameters of a long poll, which waits for a change after an index. */
 export interface Wait {
   readonly afterIndex: number;
   readonly waitMs: number;
 }
 
 const defaultWaitMs = 30_000;
-/** Proxies seldom leave a silent connection open for longer. */
+/** Proxies rarely keep an idle connection open for longer. */
 export const longestWaitMs = 300_000;
 
-/** Parses the parameters; undefined for a read that does not wait. */
+/** Parses the long polling parameters. Returns undefined for a read that does not wait. */
 export function waitOf(query: { readonly waitIndex?: string; readonly wait?: string }): Wait | undefined {
   const { waitIndex, wait } = query;
   if (waitIndex === undefined) {

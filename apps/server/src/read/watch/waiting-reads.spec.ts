@@ -4,7 +4,7 @@ import { WaitingReads } from './waiting-reads';
 
 type Given = ConstructorParameters<typeof WaitingReads>;
 
-describe('a read that waits', () => {
+describe('a long poll', () => {
   beforeEach(() => jest.useFakeTimers());
   afterEach(() => jest.useRealTimers());
 
@@ -22,13 +22,13 @@ describe('a read that waits', () => {
     return answers;
   }
 
-  it('is unchanged when its time is over and nothing has happened', () => {
+  it('reports no change if it times out and the config is unchanged', () => {
     const answers = waiting({ modIndex: 5 });
     jest.advanceTimersByTime(1_000);
     expect(answers).toEqual([true]);
   });
 
-  it('has changed when its time is over before it was woken for a change that is there', () => {
+  it('reports a change if it times out before it was woken for that change', () => {
     const row = { modIndex: 5 };
     const answers = waiting(row);
     row.modIndex = 6;

@@ -30,8 +30,8 @@ export class WaitingReads {
   ) {}
 
   /**
-   * Answers at once if the config has changed after the index (a deletion counts), otherwise as soon as it does. After
-   * the waiting time the answer is 304, or 404 for a missing config.
+   * Responds immediately if the config was changed or deleted after the index, and otherwise as soon as it is. On
+   * timeout the response is 304, or 404 for a missing config.
    */
   wait(
     request: ContextRequest,
@@ -41,7 +41,7 @@ export class WaitingReads {
     answer: AnswerRead,
   ): void | Promise<void> {
     const projectId = this.apiKeys.projectOf(apiKey);
-    // `answer` refuses a request without a valid key.
+    // `respond` rejects a request without a valid key.
     if (projectId === undefined || this.#lastChange(projectId, key) > afterIndex) return answer(false);
     const credential = watchingKey(projectId, apiKey);
     const settle = (how: () => void | Promise<void>): void => void this.#settle(request, response, how);
@@ -56,7 +56,7 @@ export class WaitingReads {
     const timer = setTimeout(() => {
       const why = this.watchers.refusal(credential);
       if (why) end(why);
-      // The config may have changed although this read was not woken yet.
+      // The config may have changed without this poll having been woken yet.
       else settle(() => answer(this.#lastChange(projectId, key) <= afterIndex));
     }, waitMs);
     response.once('close', () => {
@@ -65,7 +65,7 @@ export class WaitingReads {
     });
   }
 
-  /** After the handler has returned, no filter catches exceptions any more. */
+  /** Handles errors itself, because exception filters no longer apply once the route handler has returned. */
   async #settle(request: ContextRequest, response: Response, how: () => void | Promise<void>): Promise<void> {
     if (response.headersSent || response.destroyed) return;
     try {
@@ -84,7 +84,7 @@ export class WaitingReads {
 }
 
 function refuse(response: Response, why: Rejected): never {
-  // The header has the index from before the wait.
+  // The header holds the index from before the wait.
   response.removeHeader('X-Config-Index');
   throw why;
 }

@@ -11,7 +11,7 @@ import { streamHeaders, WatchStreams } from './watch-streams';
 import type { WatchQuery } from './watch.dto';
 import { watchingKey } from './watchers';
 
-/** Admits a request like a read, then streams the changes after the index that the client names, or from now on. */
+/** Admits a watch request like a read, then streams the changes after the client's position, or from now on. */
 @Injectable()
 export class WatchEndpoint {
   constructor(
@@ -21,7 +21,7 @@ export class WatchEndpoint {
     private readonly streams: WatchStreams,
   ) {}
 
-  /** `inPath` is the part of the path after `/v1/watch`. */
+  /** `pathApiKey` is the path segment after `/v1/watch`. */
   async open(request: ContextRequest, response: Response, { keys }: WatchQuery, inPath?: string): Promise<void> {
     const { apiKey } = requireTarget(findWatchTarget(request.headers['x-api-key'], inPath));
     await this.admission.admit(request, apiKey);

@@ -6,7 +6,7 @@ import { EventFrames } from './event-frames';
 import type { WatchedKeys } from './event-frames';
 import { WatchStream } from './watch-stream';
 
-/** A client that takes so many writes until it says so. */
+/** A mock client that signals backpressure after `room` writes, until it is drained. */
 class Client extends EventEmitter {
   readonly sent: string[] = [];
   readonly chunks: (Buffer | string)[] = [];
@@ -15,7 +15,7 @@ class Client extends EventEmitter {
   room = Number.POSITIVE_INFINITY;
 
   write(frame: Buffer | string): boolean {
-    if (this.destroyed || this.writableEnded) throw new Error('written after the end');
+    if (this.destroyed || this.writableEnded) throw new Error('write after end');
     this.chunks.push(frame);
     this.sent.push(String(frame));
     return --this.room > 0;
@@ -71,8 +71,8 @@ function aStream({ position = 0, keys = null as WatchedKeys } = {}) {
   return { world, client, stream, change, ids };
 }
 
-describe('a stream', () => {
-  it('tells the changes of one index in one event, those that are watched', () => {
+describe('WatchStream', () => {
+  it('sends the watched changes of one index as a single event', () => {
     const { stream, change, client } = aStream({ keys: new Set(['a', 'b']) });
     stream.begin();
     for (const key of ['a', 'b', 'c']) change(1, key);
@@ -87,7 +87,7 @@ describe('a stream', () => {
     expect(client.sent.at(-1)).toBe(': still here\nage: 13\nid: 3\n\n');
   });
 
-  it('sends everything anew instead of a change whose secret this node did not know, and ends without its key', () => {
+  it('resyncs instead of sending a change with an unresolved secret, and ends if the encryption key is missing', () => {
     const { stream, world, client, change, ids } = aStream();
     world.ring.add(1, 'p', { key: 'k', version: 1, content: '{"$secret":"db"}', filled: null });
     change(2);
@@ -102,7 +102,7 @@ describe('a stream', () => {
     expect([ids(), client.writableEnded]).toEqual([[2, 3], true]);
   });
 
-  it('sends the same bytes to all', () => {
+  it('shares one encoded frame between streams', () => {
     const [one, other] = [aStream(), aStream({ keys: new Set(['k']) })];
     const { change } = one;
     change(1);
@@ -114,7 +114,7 @@ describe('a stream', () => {
     expect(one.client.chunks[1]).toBe(other.client.chunks[1]);
   });
 
-  it('takes from the ring what the client has room for, and goes on when it has more', () => {
+  it('pauses on backpressure and resumes on drain', () => {
     const { stream, change, client, ids } = aStream();
     client.room = 3;
     for (let index = 1; index <= 9; index += 1) change(index);
@@ -130,7 +130,7 @@ describe('a stream', () => {
     expect(ids()).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10]);
   });
 
-  it('waits where it is ahead of a node that is behind the others', async () => {
+  it('waits if the client is ahead of a lagging node', async () => {
     const { stream, change, client, ids, world } = aStream({ position: 5 });
     for (let index = 1; index <= 4; index += 1) change(index);
     world.confirm = () => new Promise(() => undefined);
@@ -144,7 +144,7 @@ describe('a stream', () => {
     expect(ids()).toEqual([6]);
   });
 
-  it('goes on from an id that the node learns of when it asks the others', async () => {
+  it("continues from the client's position once the node has caught up", async () => {
     const { stream, change, ids, world } = aStream({ position: 5 });
     world.confirm = () => {
       for (let index = 1; index <= 6; index += 1) change(index);
@@ -155,7 +155,7 @@ describe('a stream', () => {
     expect(ids()).toEqual([6]);
   });
 
-  it('tells everything to a client that is ahead of all nodes, once', async () => {
+  it('resyncs a client that is ahead of all nodes, once', async () => {
     const { stream, change, ids } = aStream({ position: 5 });
     change(4);
     stream.begin();
@@ -167,7 +167,7 @@ describe('a stream', () => {
     expect(ids()).toEqual([4, 5]);
   });
 
-  it('asks again with the next heartbeat when there was nobody to ask', async () => {
+  it('retries the position check on the next heartbeat if there is no leader', async () => {
     const { stream, change, ids, world } = aStream({ position: 5 });
     change(4);
     world.confirm = () => Promise.reject(new Error('no leader'));
@@ -180,7 +180,7 @@ describe('a stream', () => {
     expect(ids()).toEqual([4]);
   });
 
-  it('tells nothing more to a client whose key was replaced while it asked', async () => {
+  it('ends the stream if the API key was rotated during the position check', async () => {
     const { stream, client, ids, world } = aStream({ position: 5 });
     stream.begin();
     world.mayTell = false;
@@ -188,7 +188,7 @@ describe('a stream', () => {
     expect([ids(), client.writableEnded]).toEqual([[], true]);
   });
 
-  it('resyncs a slow client that the ring has left behind, once, whole, and then goes on', () => {
+  it('sends one complete resync to a slow client that fell behind the ring, and then continues', () => {
     const { stream, change, client, world, ids } = aStream();
     client.room = 2;
     change(1);
@@ -203,7 +203,7 @@ describe('a stream', () => {
     expect(client.sent.join('')).toContain('event: resync\ndata: {"index":1,"items":[]}\n\nid: 61\n');
   });
 
-  it('is cut off when too much waits for a client that does not read', () => {
+  it('disconnects a client that does not read once too much is pending', () => {
     const { stream, change, client, world } = aStream();
     client.room = 1;
     stream.begin();
@@ -215,7 +215,7 @@ describe('a stream', () => {
     expect(world.cutOffs).toBe(1);
   });
 
-  it('does not count for a slow client what it does not watch', () => {
+  it('does not count unwatched changes against a slow client', () => {
     const { stream, change, client } = aStream({ keys: new Set(['quiet']) });
     client.room = 1;
     stream.begin();
@@ -224,7 +224,7 @@ describe('a stream', () => {
     expect(client.destroyed).toBe(false);
   });
 
-  it('tells a client that has room again nothing that it must not see any more', () => {
+  it('ends the stream if access was revoked while the client was blocked', () => {
     const { stream, change, client, world, ids } = aStream();
     client.room = 1;
     stream.begin();

@@ -5,48 +5,48 @@ import type { EventFrames, WatchedKeys } from './event-frames';
 import { greeting, heartbeat, resyncFrames } from './event-frames';
 import type { WatchCredential, Watcher } from './watchers';
 
-/** What all streams of a node have in common. */
+/** Dependencies shared by all streams on a node. */
 export interface StreamSource {
   readonly ring: Pick<ChangeRing, 'floorOf' | 'after'>;
   readonly frames: EventFrames;
   readonly appliedIndex: () => number;
-  /** Milliseconds since the state was last confirmed as the newest. */
+  /** Milliseconds since the state was last confirmed to be current. */
   readonly stateAgeMs: () => number;
-  /** Whether this index is ahead of every node. Rejects if that cannot be found out now. */
+  /** Whether this index is ahead of every node. Rejects if that cannot be determined right now. */
   readonly isAheadOfAll: (index: number) => Promise<boolean>;
-  /** All values that are watched, in pieces. Rejects without the key for a secret in them. */
+  /** Returns all watched configs in chunks. Rejects if the encryption key for one of their secrets is missing. */
   readonly project: (projectId: string, keys: WatchedKeys) => Iterable<Buffer | string>;
   /** Whether the credential still allows reading. */
   readonly mayTell: (credential: WatchCredential) => boolean;
   readonly onCutOff: () => void;
 }
 
-/** The most unsent changes for a slow client. Beyond it the stream ends; the client gets them when it reconnects. */
+/** Maximum backlog for a slow client. Beyond it the stream is closed, and the client catches up when it reconnects. */
 const mostUnsentBytes = 8 * 1024 ** 2;
 const retryMs = 1_000;
 
 /**
- * One stream of server-sent events. It only has a position: whenever the client can take more, the changes after it are
- * read from the ring. So a slow client costs no memory except for data on its way.
+ * One stream of server-sent events. It stores only a position, and reads the changes after it from the ring whenever
+ * the client can accept more. A slow client therefore uses no memory beyond the data in flight.
  */
 export class WatchStream implements Watcher {
   readonly kind = 'stream';
   #isBlocked = false;
   #isAsking = false;
-  /** The remaining pieces of a running resync. */
+  /** The remaining chunks of a resync in progress. */
   #resync: Iterator<Buffer | string> | undefined;
-  /** While the client is blocked: the index up to which waiting changes were counted, and their size. */
+  /** While the client is blocked: the index up to which the backlog has been measured, and its size. */
   #counted = 0;
   #unsentBytes = 0;
 
-  /** The index of the newest event that the client was sent. */
+  /** The index of the latest event sent to the client. */
   #sentIndex: number;
-  /** The index up to which the client has acknowledged everything. */
+  /** The index up to which the client has acknowledged all events. */
   #acknowledged: number;
 
   /**
-   * `position`: the stream sends the changes after this log index; with -1, first all configs. It may be ahead of this
-   * node, or come from another cluster. `acknowledged`: the index up to which the client says that it knows everything.
+   * The stream sends the changes after `position`, or starts with a resync if it is -1. The position may be ahead of
+   * this node, or come from another cluster. `acknowledged` is the index that the client reports having applied.
    */
   constructor(
     private readonly source: StreamSource,
@@ -61,8 +61,8 @@ export class WatchStream implements Watcher {
   }
 
   /**
-   * The index up to which the client has applied everything. A client that acknowledged the last event it was sent is up
-   * to date: what came later concerned other keys.
+   * The index up to which the client has applied all changes. A client that acknowledged the last event it was sent is
+   * up to date, because any later changes were to other keys.
    */
   get appliedIndex(): number {
     return Math.max(0, this.#acknowledged < this.#sentIndex ? this.#acknowledged : this.position);
@@ -86,7 +86,7 @@ export class WatchStream implements Watcher {
         if (this.#isBlocked) return;
       }
     } catch (error) {
-      // Without the key for a secret the client goes on at another node.
+      // An encryption key is missing. End the stream, so that the client reconnects to another node.
       if (!(error instanceof Rejected)) throw error;
       this.end();
     }
@@ -126,7 +126,9 @@ export class WatchStream implements Watcher {
     return undefined;
   }
 
-  /** The client is ahead of this node: either the node is behind, or the client comes from another cluster. */
+  /**
+   * Handles a client that is ahead of this node: either the node is lagging, or the client comes from another cluster.
+   */
   #doubtPosition(): void {
     if (this.#isAsking || this.position <= this.source.appliedIndex()) return;
     this.#isAsking = true;
@@ -136,7 +138,7 @@ export class WatchStream implements Watcher {
         if (isForeign) this.position = -1;
         this.#resume();
       },
-      // The next heartbeat tries again.
+      // The next heartbeat retries.
       () => (this.#isAsking = false),
     );
   }
@@ -153,8 +155,8 @@ export class WatchStream implements Watcher {
   }
 
   #write(frame: Buffer | string): void {
-    // Written to the socket directly: the response would gather the writes of one turn, which is no use for one frame
-    // on each of a thousand streams.
+    // Write to the socket directly. The response would batch the writes of one turn, which is pure overhead when each
+    // of a thousand streams gets a single frame.
     const out = this.response.socket ?? this.response;
     if (out.write(frame)) return;
     this.#isBlocked = true;

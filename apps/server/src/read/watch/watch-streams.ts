@@ -13,7 +13,7 @@ import { WatchStream } from './watch-stream';
 import type { WatchCredential } from './watchers';
 import { Watchers } from './watchers';
 
-/** The headers of every stream. */
+/** The response headers of every stream. */
 export const streamHeaders = {
   'Content-Type': 'text/event-stream; charset=utf-8',
   'Cache-Control': 'private, no-store',
@@ -23,11 +23,11 @@ export const streamHeaders = {
 
 export interface StreamRequest {
   readonly credential: WatchCredential;
-  /** Config keys with commas between them; undefined for all of the project. */
+  /** Comma-separated config keys, or undefined for the whole project. */
   readonly keys: string | undefined;
 }
 
-/** Called before each stream begins. May return a function to call when it ends. */
+/** Called before each stream starts. May return a function to call when it ends. */
 export type StreamListener = (
   stream: WatchStream,
   request: IncomingMessage,
@@ -64,7 +64,7 @@ export class WatchStreams {
       frames: new EventFrames(audience),
       project: (projectId, keys) => reads.projectPieces(projectId, keys, audience),
     });
-    this.#sources = { services: sourceFor('services'), people: sourceFor('people') };
+    this.#sources = { services: sourceFor('services'), users: sourceFor('users') };
   }
 
   onOpened(listener: StreamListener): void {
@@ -72,7 +72,7 @@ export class WatchStreams {
   }
 
   /**
-   * Call this in the same turn in which the credential was checked. Rejects as `Watchers.add` does; then nothing has
+   * Must be called in the same event loop turn as the credential check. If it rejects (see `Watchers.add`), nothing has
    * been sent.
    */
   open(response: ServerResponse, { credential, keys }: StreamRequest, headers: OutgoingHttpHeaders | string[]): void {
@@ -82,7 +82,7 @@ export class WatchStreams {
     const after = positionOf(lastEventId, scope);
     const position = after ?? this.consensus.appliedIndex;
     const applied = after === undefined ? undefined : appliedOf(said, after);
-    const audience = 'apiKeyHash' in credential ? 'services' : 'people';
+    const audience = 'apiKeyHash' in credential ? 'services' : 'users';
     if (audience === 'services') this.reads.requireSecrets(credential.projectId, watched);
     const stream = new WatchStream(this.#sources[audience], response, credential, watched, position, applied);
     const remove = response.req.method === 'HEAD' ? undefined : this.watchers.add(stream);
@@ -99,8 +99,8 @@ export class WatchStreams {
       const over = listener(stream, response.req, credential);
       if (over) response.once('close', over);
     }
-    // Sending the head by itself makes it one string. Otherwise a tree of a hundred pieces is kept as long as the
-    // stream.
+    // Flushing the head on its own flattens it into one string. Otherwise V8 keeps a rope of about a hundred fragments
+    // for the life of the stream.
     response.flushHeaders();
     stream.begin();
   }

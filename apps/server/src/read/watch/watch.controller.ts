@@ -7,7 +7,7 @@ import { WatchEndpoint } from './watch-endpoint';
 import { WatchRoute } from './watch.docs';
 import { WatchQuery } from './watch.dto';
 
-/** Changes as they happen. The API key is the credential, as on the read API. */
+/** Streams config changes. Authenticates with an API key, like the read API. */
 @ApiTags('Read')
 @Public()
 @Controller('v1/watch')
@@ -15,13 +15,13 @@ export class WatchController {
   constructor(private readonly endpoint: WatchEndpoint) {}
 
   @Get()
-  @WatchRoute({ operationId: 'watchByHeader', summary: 'Watch configs, the API key in the header', inPath: false })
+  @WatchRoute({ operationId: 'watchByHeader', summary: 'Watch configs (API key in the header)', inPath: false })
   byHeader(@Query() query: WatchQuery, @Req() request: ContextRequest, @Res() response: Response) {
     return this.endpoint.open(request, response, query);
   }
 
   @Get(':apiKey')
-  @WatchRoute({ operationId: 'watchByPath', summary: 'Watch configs, the API key in the path', inPath: true })
+  @WatchRoute({ operationId: 'watchByPath', summary: 'Watch configs (API key in the path)', inPath: true })
   byPath(
     @Param('apiKey') apiKey: string,
     @Query() query: WatchQuery,

@@ -5,15 +5,19 @@ import { Problems } from '../../common/http/problem-docs';
 import type { ProblemCode } from '../../common/problems/problems';
 
 const description = [
-  'Server-sent events. The `id` of each is the log index; `id` and comments come at least every 15 s, whatever happens.',
-  '`change` holds `{key, version, content}`, or `{key, version, deleted: true}`; `changes` holds an array of them, when one entry of the log changed several.',
-  '`resync` comes first when what followed Last-Event-ID is not kept any more: its `{index, items: [{key, version, content}]}` takes the place of all that the client has.',
-  'The stream ends when the API key does, when the node stops, and for a client that does not read; the client comes back with its Last-Event-ID, to any node.',
+  "Streams changes as server-sent events. Each event's `id` is its log index. A heartbeat with a comment and the " +
+    'current `id` is sent at least every 15 seconds.',
+  'A `change` event contains `{key, version, content}`, or `{key, version, deleted: true}` for a deletion. A ' +
+    '`changes` event contains an array of these, if one log entry changed several configs.',
+  'A `resync` event is sent first if the changes after Last-Event-ID are no longer available. Its data, `{index, ' +
+    'items: [{key, version, content}]}`, replaces everything that the client has.',
+  'The stream ends if the API key is revoked, the node stops, or the client stops reading. Reconnect to any node ' +
+    'with Last-Event-ID.',
 ].join('\n\n');
 
 const example = ['id: 42', 'event: change', 'data: {"key":"app.settings","version":3,"content":{"port":8080}}', '', ''];
 
-/** Documents one route of the watch. */
+/** Documents one watch route. */
 export function WatchRoute(of: { readonly operationId: string; readonly summary: string; readonly inPath: boolean }) {
   const { operationId, summary, inPath } = of;
   return applyDecorators(
@@ -22,13 +26,16 @@ export function WatchRoute(of: { readonly operationId: string; readonly summary:
   );
 }
 
-/** The same stream for people. */
+/** Documents the watch route for project members. */
 export const MemberWatchRoute = () =>
   applyDecorators(
     ApiOperation({
       operationId: 'watchProject',
       summary: 'Watch the configs of a project',
-      description: `For people and their tools; services watch with an API key. Any member.\n\n${description}\n\nIt ends with the access token too: come back with a new one.`,
+      description:
+        'For users and their tools. Services should watch with an API key instead. Available to all project ' +
+        `members.\n\n${description}\n\nThe stream also ends when the access token expires. Reconnect with a new ` +
+        'one.',
     }),
     AnswersWithEvents('unauthenticated', 'token-expired', 'project-not-found'),
   );
@@ -39,20 +46,23 @@ function AnswersWithEvents(...codes: readonly ProblemCode[]) {
       name: 'Last-Event-ID',
       required: false,
       description:
-        'The stream begins after this log index: the id of the last event, or X-Config-Index of a read. 0 begins with a resync. By default: now. With X-Config-Scope of the stream that gave the id behind it (41-SCOPE), a stream about another project or other keys begins with a resync too.',
+        'Start after this log index: the `id` of the last event, or the X-Config-Index of a read. 0 starts with ' +
+        'a resync. Defaults to the current index. Append the X-Config-Scope of the previous stream (`41-SCOPE`) ' +
+        'to get a resync if the project or the keys differ.',
       schema: { type: 'string', example: '41' },
     }),
     ApiResponse({
       status: 200,
-      description: 'A stream of events that does not end by itself.',
+      description: 'An open-ended stream of events.',
       headers: {
         'X-Config-Index': {
-          description: 'The log index that the node had applied when the stream began.',
+          description: 'The log index that the node had applied when the stream started.',
           schema: { type: 'integer' as const },
         },
         'X-Config-Scope': {
           description:
-            'Names the project and the keys that the stream is about. Keep it with the id of the last event, and send both as Last-Event-ID.',
+            'Identifies the project and keys that the stream watches. Store it with the `id` of the last event, ' +
+            'and send both in Last-Event-ID.',
           schema: { type: 'string' as const },
         },
         ...age,

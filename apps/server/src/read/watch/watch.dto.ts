@@ -7,9 +7,10 @@ export class WatchQuery extends ReadQuery {
   @ApiPropertyOptional({
     type: String,
     description:
-      'Only these configs, such as app.settings,database, at most 200 keys. A key may be watched before there is a config. By default: all.',
+      'A comma-separated list of up to 200 config keys, such as `app.settings,database`. A key can be watched ' +
+      'before its config exists. Defaults to all configs.',
   })
   @IsOptional()
-  @Matches(keyList, { message: 'keys must be config keys, separated by commas, at most 200' })
+  @Matches(keyList, { message: 'keys must be a comma-separated list of at most 200 config keys' })
   readonly keys?: string;
 }

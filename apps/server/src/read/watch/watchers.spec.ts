@@ -5,7 +5,7 @@ import { projectDeleted } from '../../projects/project.events';
 import type { Watcher } from './watchers';
 import { Watchers } from './watchers';
 
-/** By default until the first of them are woken. */
+/** Waits for event loop turns. The default is just enough for the first watchers to be woken. */
 async function turns(count = 5): Promise<void> {
   for (let n = 0; n < count; n += 1) await new Promise((resolve) => setImmediate(resolve));
 }
@@ -29,14 +29,14 @@ const changed = (events: DomainEvents, projectId: string): void =>
     { type: 'config.updated', payload: { config: { projectId } }, index: 1, term: 1, at: '', actorId: null },
   ]);
 
-describe('the watchers of a node', () => {
-  it('are woken by what happens in their project, once for all that happens in one turn', async () => {
+describe('Watchers', () => {
+  it('wakes the watchers of a changed project, once for all changes in a turn', async () => {
     const { watchers, events } = theWatchers();
     const [own, others] = [aWatcher(), aWatcher('other')];
     watchers.add(own);
     watchers.add(others);
     for (let n = 0; n < 3; n += 1) changed(events, 'p');
-    // Who wrote, and the other nodes, are told first.
+    // The writer and the other nodes are notified first.
     await turns(3);
     expect(own.wake).not.toHaveBeenCalled();
     await turns(2);
@@ -44,7 +44,7 @@ describe('the watchers of a node', () => {
     watchers.stop();
   });
 
-  it('are all woken, many in many turns, and others are served in between', async () => {
+  it('wakes many watchers over several turns, so that other work can run', async () => {
     const { watchers, events } = theWatchers();
     const many = Array.from({ length: 1_000 }, () => aWatcher());
     for (const watcher of many) watchers.add(watcher);
@@ -58,7 +58,7 @@ describe('the watchers of a node', () => {
     watchers.stop();
   });
 
-  it('end when their key opens the project no more, and when the node must not serve', async () => {
+  it('ends watchers when their API key is revoked or the node is not ready', async () => {
     const { watchers, events, readiness, keys } = theWatchers();
     const [one, other] = [aWatcher(), aWatcher()];
     watchers.add(one);
@@ -76,10 +76,10 @@ describe('the watchers of a node', () => {
     watchers.stop();
   });
 
-  it('are refused when there are too many, and taken again when one has gone', () => {
+  it('rejects watchers beyond the limit, and accepts them again when one leaves', () => {
     const { watchers } = theWatchers();
     const removals = Array.from({ length: 9_000 }, () => watchers.add(aWatcher()));
-    // One project leaves room for the others.
+    // One project cannot use up the node's whole limit.
     expect(() => watchers.add(aWatcher())).toThrow(expect.objectContaining({ code: 'overloaded' }));
     for (let n = 0; n < 1_000; n += 1) watchers.add(aWatcher('another'));
     expect(() => watchers.add(aWatcher('third'))).toThrow(expect.objectContaining({ code: 'overloaded' }));
@@ -91,7 +91,7 @@ describe('the watchers of a node', () => {
     watchers.stop();
   });
 
-  it('are not taken by a node that stops', () => {
+  it('rejects new watchers while the node is stopping', () => {
     const { watchers } = theWatchers();
     const watcher = aWatcher();
     watchers.add(watcher);

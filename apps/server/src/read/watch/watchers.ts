@@ -31,11 +31,11 @@ export const watchingKey = (projectId: string, apiKey: string): WatchCredential 
 
 export type WatcherKind = 'stream' | 'poll';
 
-/** A stream or read that waits for changes of a project. Its methods must not throw. */
+/** A stream or long poll that waits for changes in a project. Its methods must not throw. */
 export interface Watcher {
   readonly kind: WatcherKind;
   readonly credential: WatchCredential;
-  /** The project may have changed. Called without a change too. */
+  /** Signals that the project may have changed. Spurious calls are possible. */
   wake(): unknown;
   /** Sends a heartbeat. */
   beat(): void;
@@ -44,25 +44,25 @@ export interface Watcher {
 }
 
 const most = 10_000;
-/** The limit for one project, so that others have room. */
+/** Lower than the total limit, so that one project cannot crowd out the others. */
 const mostOfProject = 9_000;
 /**
- * Turns of the event loop before watchers are woken. In these the writer gets its response, and the other nodes learn
- * of the commit.
+ * Event loop turns to wait before waking watchers, so that the writer gets its response and the other nodes learn of
+ * the commit first.
  */
 const turnsFirst = 4;
-/** How many watchers one turn wakes, so that other requests run in between. */
+/** Watchers woken per turn, so that other requests can run in between. */
 const wokenPerTurn = 50;
 const tickMs = 1_000;
 const beatEveryTicks = 10;
 
-/** All watchers on this node. Changes in the log wake those of the project. */
+/** All watchers on this node. A change in a project wakes that project's watchers. */
 @Injectable()
 export class Watchers implements OnModuleDestroy {
   readonly counts: Record<WatcherKind, number> = { stream: 0, poll: 0 };
   #cutOffs = 0;
   readonly #ofProject = new Map<string, Set<Watcher>>();
-  /** Watchers are spread over the ticks of a round, so that their heartbeats do not all come at once. */
+  /** Watchers are spread across ticks, so that their heartbeats are not all sent at once. */
   readonly #beats = Array.from({ length: beatEveryTicks }, () => new Set<Watcher>());
   readonly #awake = new Set<Watcher>();
   #isTurnAhead = false;
@@ -83,7 +83,7 @@ export class Watchers implements OnModuleDestroy {
     events.onReplaced(() => this.#ofProject.forEach((watchers) => this.#wake(watchers)));
   }
 
-  /** Streams that were ended because their clients did not read. */
+  /** The number of streams that were closed because their clients stopped reading. */
   get cutOffs(): number {
     return this.#cutOffs;
   }
@@ -93,15 +93,17 @@ export class Watchers implements OnModuleDestroy {
   }
 
   /**
-   * Rejects `overloaded` when there are too many watchers, and `not-ready` when the node stops. Returns a function that
-   * removes the watcher.
+   * Returns a function that removes the watcher. Rejects with `overloaded` if there are too many watchers, and with
+   * `not-ready` if the node is stopping.
    */
   add(watcher: Watcher): () => void {
     if (this.#isStopped) throw isStopping();
     const { kind, credential } = watcher;
     const ofProject = this.#ofProject.get(credential.projectId) ?? new Set();
-    if (this.counts.stream + this.counts.poll >= most) refuseMore(`${most} clients watch on this node`);
-    if (ofProject.size >= mostOfProject) refuseMore(`${mostOfProject} clients watch this project on this node`);
+    if (this.counts.stream + this.counts.poll >= most)
+      refuseMore(`This node has reached its limit of ${most} watchers`);
+    if (ofProject.size >= mostOfProject)
+      refuseMore(`This project has reached its limit of ${mostOfProject} watchers on this node`);
     this.#ofProject.set(credential.projectId, ofProject.add(watcher));
     const beats = this.#beats[this.counts[kind]++ % beatEveryTicks];
     beats?.add(watcher);
@@ -115,7 +117,7 @@ export class Watchers implements OnModuleDestroy {
     };
   }
 
-  /** Why the credential no longer allows watching; undefined while it does. */
+  /** Returns the reason why the credential can no longer watch, or undefined if it still can. */
   refusal(credential: WatchCredential): Rejected | undefined {
     if (this.readiness.reason !== null)
       return new Rejected('not-ready', { detail: this.readiness.reason, retryAfterSeconds: 1 });
@@ -124,7 +126,7 @@ export class Watchers implements OnModuleDestroy {
     return isGood ? undefined : new Rejected('invalid-api-key');
   }
 
-  /** Ends all watchers, which reconnect elsewhere, and accepts no new ones. */
+  /** Ends all watchers, which then reconnect elsewhere, and rejects new ones. */
   stop(): void {
     this.#isStopped = true;
     clearInterval(this.#tick);
@@ -140,7 +142,7 @@ export class Watchers implements OnModuleDestroy {
     this.#scheduleTurn(turnsFirst);
   }
 
-  /** Runs in a later turn and not within `apply`, so that state and ring are at the same index again. */
+  /** Runs in a later turn, not inside `apply`, so that the state and the ring are at the same index. */
   #scheduleTurn(after: number): void {
     if (this.#isTurnAhead || this.#awake.size === 0) return;
     this.#isTurnAhead = true;
@@ -179,6 +181,7 @@ export class Watchers implements OnModuleDestroy {
 }
 
 const refuseMore = (why: string): never =>
-  reject('overloaded', { detail: `${why} already. Try another node.`, retryAfterSeconds: 5 });
+  reject('overloaded', { detail: `${why}. Try another node.`, retryAfterSeconds: 5 });
 
-const isStopping = (): Rejected => new Rejected('not-ready', { detail: 'The node is stopping.', retryAfterSeconds: 1 });
+const isStopping = (): Rejected =>
+  new Rejected('not-ready', { detail: 'The node is shutting down.', retryAfterSeconds: 1 });

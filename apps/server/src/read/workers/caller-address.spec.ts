@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { sendRaw } from '../../../../../test/support/raw-http';
 import { callerHeader, readForwardedAddresses } from './caller-address';
 
-it('believes workers only: on a connection of a client its own word is left, and one request is answered', async () => {
+it("ignores the caller header on a client's own connection, and closes it after one request", async () => {
   const seen: Pick<IncomingMessage['socket'], 'remoteAddress'>[] = [];
   const server = createServer(({ socket }, response) => {
     seen.push({ remoteAddress: socket.remoteAddress });

@@ -5,21 +5,21 @@ const name = 'config-guardian-caller';
 export const isCallerHeader = (header: string): boolean => header.toLowerCase() === name;
 
 /**
- * Must be the first header of a request: Node drops headers beyond a maximum number, so a client could push out a later
- * one. The same header from a client is removed.
+ * Must be the first header of the request. Node drops headers beyond a maximum count, so a client could push out a
+ * later one. If a client sends this header itself, it is removed.
  */
 export const callerHeader = (address: string): readonly string[] => [name, address];
 
 /**
- * Lets the node see the client's address on requests that a read worker forwards: for limits, logs and the audit trail.
- * `TRUST_PROXY` still means the proxy in front of the node. The address is set on the worker's connection, which carries
- * one request at a time.
+ * Restores the client's address on requests forwarded by a read worker, for rate limits, logs and the audit log.
+ * `TRUST_PROXY` still refers to the proxy in front of the node. The address is set on the worker's connection, which
+ * carries one request at a time.
  */
 export function readForwardedAddresses(server: Server, isTls: boolean): void {
   server.prependListener('request', (request: IncomingMessage, response: ServerResponse) => {
     if (isFromWorker(request)) takeCaller(request, isTls);
-    // A client's own connection, returned by a worker. It is closed after this request, so that the next one reaches a
-    // worker again.
+    // This is a client connection that a worker handed back. Close it after this request, so that the next one reaches
+    // a worker again.
     else response.shouldKeepAlive = false;
   });
 }
@@ -34,6 +34,6 @@ function takeCaller({ headers, rawHeaders, socket }: IncomingMessage, isTls: boo
   const place = rawHeaders.findIndex((header, at) => at % 2 === 0 && isCallerHeader(header));
   rawHeaders.splice(place, 2);
   Object.defineProperty(socket, 'remoteAddress', { value: String(address), configurable: true });
-  // The property by which Express recognises HTTPS. The worker terminated TLS and forwards the request in clear.
+  // Express detects HTTPS by this property. The worker terminated TLS and forwards the request in plaintext.
   if (isTls) Object.defineProperty(socket, 'encrypted', { value: true, configurable: true });
 }

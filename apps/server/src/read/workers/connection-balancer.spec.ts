@@ -37,35 +37,35 @@ describe('ConnectionBalancer', () => {
   const counts = (): readonly number[] => backends.map(({ taken }) => taken.length);
 
   async function come(count: number): Promise<readonly number[]> {
-    const before = counts().reduce((sum, one) => sum + one, 0);
+    const before = counts().reduce((sum, value) => sum + value, 0);
     for (let n = 0; n < count; n++) clients.push(connect(port, '127.0.0.1').on('error', () => undefined));
-    const all = () => counts().reduce((sum, one) => sum + one, 0) - before;
-    await eventually(`${count} connections are dealt`, (seen) => seen(all()) >= count);
+    const all = () => counts().reduce((sum, value) => sum + value, 0) - before;
+    await eventually(`${count} connections are assigned`, (seen) => seen(all()) >= count);
     return counts();
   }
 
-  it('deals in turn', async () => expect(await come(9)).toEqual([3, 3, 3]));
+  it('assigns connections round-robin', async () => expect(await come(9)).toEqual([3, 3, 3]));
 
-  it('goes on when the machine has no room for a connection, which is told now and then', async () => {
+  it('survives accept errors and throttles the warning', async () => {
     for (let n = 0; n < 3; n++) server.emit('error', Object.assign(new Error('accept ENOBUFS'), { syscall: 'accept' }));
     expect(told).toEqual(['a connection was lost before it was taken: accept ENOBUFS']);
     expect(await come(3)).toEqual([1, 1, 1]);
   });
 
-  it('leaves out who does not listen', async () => {
+  it('skips a backend that is not listening', async () => {
     backends[1].isListening = false;
     expect([...(await come(8))].sort()).toEqual([0, 4, 4]);
     expect(backends[1].taken).toEqual([]);
   });
 
-  it('gives nothing more to who has not taken what it was given', async () => {
+  it('skips a backend that has not confirmed its last connection', async () => {
     backends[0].isSlow = true;
     const [first, ...others] = await come(12);
     expect(first).toBe(1);
-    expect(others.reduce((sum, one) => sum + one, 0)).toBe(11);
+    expect(others.reduce((sum, value) => sum + value, 0)).toBe(11);
   });
 
-  it('lets them wait while all are taking, and deals them when one is free', async () => {
+  it('queues connections while all backends are busy, and assigns them when one is free', async () => {
     for (const backend of backends) backend.isSlow = true;
     expect(await come(3)).toEqual([1, 1, 1]);
     const [late] = [connect(port, '127.0.0.1').on('error', () => undefined)];
@@ -78,11 +78,11 @@ describe('ConnectionBalancer', () => {
     expect(counts()).toEqual([1, 1, 2]);
   });
 
-  it('has read nothing of what it hands over', async () => {
+  it('hands over connections unread', async () => {
     const client = connect(port, '127.0.0.1');
     clients.push(client);
     client.write('GET / HTTP/1.1');
-    await eventually('the connection is dealt', () => counts().some((count) => count > 0));
+    await eventually('the connection is assigned', () => counts().some((count) => count > 0));
     const [socket] = backends.flatMap(({ taken }) => taken);
     const [bytes] = (await once((socket as Socket).resume(), 'data')) as [Buffer];
     expect(String(bytes)).toBe('GET / HTTP/1.1');
@@ -96,7 +96,7 @@ describe('ConnectionBalancer', () => {
     expect(counts()).toEqual([0, 0, 0]);
   });
 
-  it('says that a port is taken', async () => {
+  it('rejects if the port is in use', async () => {
     await expect(new ConnectionBalancer(backends).listen(port, '127.0.0.1', log)).rejects.toMatchObject({
       code: 'EADDRINUSE',
     });

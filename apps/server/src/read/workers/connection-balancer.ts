@@ -3,7 +3,7 @@ import type { AddressInfo, Socket } from 'node:net';
 import { createServer } from 'node:net';
 import { outliveLostConnections } from '../../common/http/server-limits';
 
-/** A process that gets connections and answers what comes over them. */
+/** A process that accepts connections and serves their requests. */
 export interface Backend {
   readonly isListening: boolean;
   /** A connection was handed over, but the worker has not confirmed it yet. */
@@ -11,13 +11,13 @@ export interface Backend {
   accept(connection: Socket): void;
 }
 
-/** The number of connections that the kernel keeps for a server of Node that is busy. */
+/** Matches Node's default listen backlog. */
 const mostWaiting = 511;
 
 /**
- * Listens on the port and hands over each connection, unread, to the backends in turn. Each gets one at a time, so a
- * hanging backend delays no more than one connection. The kernel would give most of a burst to a single one.
- * `node:cluster` takes turns too, but a connection whose worker dies before confirming it stays open for ever.
+ * Listens on the port and hands each connection, unread, to the backends in round-robin order. A backend gets one
+ * connection at a time, so a hung backend delays at most one. The kernel would give most of a burst to a single
+ * process. `node:cluster` also uses round-robin, but leaks a connection if its worker dies before confirming it.
  */
 export class ConnectionBalancer {
   readonly #server = createServer({ pauseOnConnect: true, noDelay: true }, (connection) => {
@@ -30,14 +30,14 @@ export class ConnectionBalancer {
 
   constructor(private readonly backends: readonly Backend[]) {}
 
-  /** Resolves with the port, rejects when it cannot be had. */
+  /** Resolves with the bound port, or rejects if it cannot be bound. */
   async listen(port: number, host: string, log: Parameters<typeof outliveLostConnections>[1]): Promise<number> {
     outliveLostConnections(this.#server, log);
     await once(this.#server.listen(port, host), 'listening');
     return (this.#server.address() as AddressInfo).port;
   }
 
-  /** To be called when a backend has taken its connection, begins to listen, or has ended. */
+  /** Assigns queued connections. Call it when a backend confirms a connection, starts listening, or exits. */
   assign(): void {
     while (this.#waiting.length > 0) {
       const backend = this.#next();
@@ -48,7 +48,7 @@ export class ConnectionBalancer {
     if (!this.backends.some(({ isListening }) => isListening)) this.#hangUp();
   }
 
-  /** Accepts no more connections. */
+  /** Stops accepting connections. */
   close(): void {
     if (this.#server.listening) this.#server.close();
     this.#hangUp();

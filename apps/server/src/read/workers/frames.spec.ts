@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { frame, FrameReader } from './frames';
 
-describe('frames', () => {
-  it('give every message once, whole and in order, however the bytes are cut', () => {
+describe('FrameReader', () => {
+  it('delivers every message once, complete and in order, however the bytes are split', () => {
     const message = fc.record({ type: fc.string(), text: fc.string({ unit: 'binary' }), list: fc.array(fc.nat()) });
     fc.assert(
       fc.property(fc.array(message), fc.array(fc.integer({ min: 1, max: 40 }), { minLength: 1 }), (messages, cuts) => {

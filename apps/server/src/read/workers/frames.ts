@@ -2,7 +2,7 @@ import { deserialize, serialize } from 'node:v8';
 
 const headBytes = 4;
 
-/** A message as it goes over the channel between the node and a read worker: its length, then its bytes. */
+/** Encodes a message for the channel between the node and a read worker: a length prefix, then the body. */
 export function frame(message: unknown): Buffer {
   const body = serialize(message);
   const bytes = Buffer.allocUnsafe(headBytes + body.length);
@@ -11,7 +11,7 @@ export function frame(message: unknown): Buffer {
   return bytes;
 }
 
-/** Gives every message once, whole and in order, however the bytes were cut. */
+/** Reassembles frames from a byte stream, and delivers each message once and in order. */
 export class FrameReader {
   #chunks: Buffer[] = [];
   #bytes = 0;
@@ -22,7 +22,7 @@ export class FrameReader {
   push(chunk: Buffer): void {
     this.#chunks.push(chunk);
     this.#bytes += chunk.length;
-    // Until then nothing is joined, so that a long message is copied once.
+    // Do not concatenate until the frame is complete, so that a long message is copied only once.
     if (this.#bytes < this.#wanted) return;
     let rest = this.#chunks.length === 1 ? chunk : Buffer.concat(this.#chunks);
     for (this.#wanted = wantedOf(rest); rest.length >= this.#wanted; this.#wanted = wantedOf(rest)) {

@@ -1,14 +1,14 @@
 import type { ChildProcess } from 'node:child_process';
 import type { Socket } from 'node:net';
 
-/** Sent with a connection, over Node's own channel: only that can carry one. */
+/** Sent along with a socket over Node's IPC channel, the only channel that can carry one. */
 export interface HandedOver {
   readonly connection: number;
 }
 
 /**
- * A connection on its way to a worker. The node keeps it open until the worker has it. If the worker dies first, it is
- * closed, like those that the worker already had.
+ * A connection being handed to a worker. The node keeps it open until the worker confirms receipt. If the worker dies
+ * first, the connection is closed, like the worker's other connections.
  */
 export class HandedConnection {
   #sent: Socket | undefined;
@@ -22,17 +22,17 @@ export class HandedConnection {
 
   send(connection: Socket): void {
     const id = ++this.#id;
-    // If the client has already gone, the worker notices.
+    // If the client has already disconnected, the worker will notice.
     connection.on('error', () => undefined);
     // Otherwise both processes would track which connections came from this server.
     Object.assign(connection, { server: null });
     this.#sent = connection;
     const message: HandedOver = { connection: id };
-    // An error needs no handling here: the worker has ended, or will be killed because it is silent.
+    // Errors can be ignored: the worker has exited, or will be killed for not responding.
     this.worker.send(message, connection, { keepOpen: true }, () => undefined);
   }
 
-  /** Closes only the node's handle; the worker keeps its own. */
+  /** Closes only the node's handle. The worker keeps its own. */
   onTaken(id: number): void {
     if (id === this.#id) this.end();
   }

@@ -19,7 +19,7 @@ const servers: Server[] = [];
 const knownOrigin = 'https://console.example.com';
 const settings = fastReadSettings(parseEnvironment({ CORS_ORIGINS: knownOrigin }));
 let url: string;
-/** What the node answers in the test. */
+/** The mock node's request handler, set by each test. */
 let answer: RequestListener;
 
 beforeAll(async () => {
@@ -39,7 +39,7 @@ afterAll(() => {
   rmSync(directory, { recursive: true });
 });
 
-/** The address of a proxy before the node of that name. */
+/** Starts a proxy for the node socket with this name, and returns its URL. */
 async function aFront(name: string, unreadAnswerMs: number): Promise<string> {
   const { forward } = new NodeProxy(join(directory, name), unreadAnswerMs, settings);
   const front = createServer(forward).on('checkContinue', forward);
@@ -50,8 +50,8 @@ async function aFront(name: string, unreadAnswerMs: number): Promise<string> {
 
 const head = (...lines: string[]): string => [...lines, '', ''].join('\r\n');
 
-describe('the proxy of a read worker', () => {
-  it('passes headers on as they were written, in their order, without those of the connection', async () => {
+describe('NodeProxy', () => {
+  it('forwards headers in their original case and order, except hop-by-hop headers', async () => {
     let seen: string[] = [];
     let address: string | undefined;
     answer = ({ rawHeaders, socket, headers }, response) => {
@@ -93,7 +93,7 @@ describe('the proxy of a read worker', () => {
     );
   });
 
-  it('tells the caller by its own address, however many headers it sends', async () => {
+  it("reports the client's address regardless of how many headers it sends", async () => {
     const seen: (string | undefined)[] = [];
     answer = ({ socket }, response) => {
       seen.push(socket.remoteAddress);
@@ -103,14 +103,14 @@ describe('the proxy of a read worker', () => {
     const told = await sendRaw(url, head('GET / HTTP/1.1', 'Host: x', 'Connection: close', ...many));
     const other = request(url, { localAddress: '127.0.0.9', agent: false }).end();
     await once(other, 'response');
-    // Node 20 drops what is too many, later releases refuse it.
+    // Node 20 drops excess headers. Later releases reject the request.
     expect(seen).toEqual(told.status === 431 ? ['127.0.0.9'] : ['127.0.0.1', '127.0.0.9']);
   });
 
   it.each([
     ['with a length', false],
     ['in chunks', true],
-  ])('carries large bodies both ways, %s', async (_how, isChunked) => {
+  ])('streams large bodies in both directions, %s', async (_how, isChunked) => {
     const sent = Buffer.alloc(5 * 1024 ** 2, 'abcdefg');
     answer = (asked, response) => {
       if (!isChunked) response.setHeader('Content-Length', sent.length);
@@ -124,7 +124,7 @@ describe('the proxy of a read worker', () => {
     expect((await buffer(incoming)).equals(sent)).toBe(true);
   });
 
-  it.each(['GET', 'DELETE', 'POST'])('ends the chunked body of a %s where it ends', async (method) => {
+  it.each(['GET', 'DELETE', 'POST'])('keeps the framing of a chunked %s body', async (method) => {
     const bodies: string[] = [];
     answer = (asked, response) => void text(asked).then((body) => response.end(String(bodies.push(body))));
     await sendRaw(
@@ -135,7 +135,7 @@ describe('the proxy of a read worker', () => {
     expect(bodies).toEqual(['abc', '']);
   });
 
-  it('answers requests that came at once in their order', async () => {
+  it('responds to pipelined requests in order', async () => {
     answer = ({ url: asked }, response) => void setTimeout(() => response.end(asked), asked === '/1' ? 100 : 0);
     const { head: first, body } = await sendRaw(
       url,
@@ -144,7 +144,7 @@ describe('the proxy of a read worker', () => {
     expect(`${first}${body}`.match(/\/\d(?!\.)/g)).toEqual(['/1', '/2', '/3']);
   });
 
-  it('leaves an answer to HEAD, and a 304, without a body', async () => {
+  it('sends no body for HEAD or 304', async () => {
     answer = ({ method }, response) =>
       response.writeHead(method === 'HEAD' ? 200 : 304, { ETag: '"1"', 'Content-Length': 7 }).end();
     for (const method of ['HEAD', 'GET']) {
@@ -153,7 +153,7 @@ describe('the proxy of a read worker', () => {
     }
   });
 
-  it('asks for a body when the node does, and not before', async () => {
+  it('sends 100 Continue only when the node does', async () => {
     answer = (asked, response) => {
       if (asked.headers.expect === undefined || asked.url === '/no')
         return void response.writeHead(401, { Connection: 'close' }).end();
@@ -171,7 +171,7 @@ describe('the proxy of a read worker', () => {
     expect([status, told.includes('100 Continue')]).toEqual([401, false]);
   });
 
-  it('does not announce a body that there is none of', async () => {
+  it('does not use chunked encoding for a request without a body', async () => {
     let seen: IncomingMessage['headers'] = {};
     answer = ({ headers }, response) => {
       seen = headers;
@@ -182,7 +182,7 @@ describe('the proxy of a read worker', () => {
     expect(seen).not.toHaveProperty('transfer-encoding');
   });
 
-  it('shows the beginning of a stream at once, and ends it with its caller', async () => {
+  it('flushes the headers of a stream immediately, and closes it when the client disconnects', async () => {
     const gone = new Promise<void>((resolve) => {
       answer = (_asked, response) => {
         response.once('close', resolve).flushHeaders();
@@ -195,7 +195,7 @@ describe('the proxy of a read worker', () => {
     await gone;
   });
 
-  it('ends an upload with its caller', async () => {
+  it('aborts an upload when the client disconnects', async () => {
     const caller = request(url, { method: 'PUT', agent: false, headers: { 'Content-Length': 100 } }).on(
       'error',
       () => undefined,
@@ -207,7 +207,7 @@ describe('the proxy of a read worker', () => {
     expect(await aborted).toBe(true);
   });
 
-  it('closes the connection in the middle of an answer when the node does, and says so when there was no answer yet', async () => {
+  it('closes the connection if the node fails mid-response, and returns 503 if it fails earlier', async () => {
     answer = ({ url: asked, socket }, response) => {
       if (asked === '/half') response.writeHead(200, { 'Content-Length': 100 }).write('half');
       setTimeout(() => socket.destroy(), 50);
@@ -218,7 +218,7 @@ describe('the proxy of a read worker', () => {
     expect([status, (JSON.parse(body) as { code: string }).code]).toEqual([503, 'not-ready']);
   });
 
-  it('says of a change that the node may have heard that its outcome is not known', async () => {
+  it('returns outcome-unknown for a write that the node may have received', async () => {
     const heard: unknown[] = [];
     answer = (asked) => {
       heard.push(asked.method);
@@ -231,20 +231,20 @@ describe('the proxy of a read worker', () => {
     expect(heard).toEqual(['PUT', 'POST', 'DELETE', 'PATCH']);
   });
 
-  it('closes the connection of an EventSource when there is no node: after an answer it would never come back', async () => {
+  it('closes an EventSource connection if the node is down, because an error status would stop it from reconnecting', async () => {
     const nowhere = await aFront('nobody', 60_000);
     const headers = { accept: 'text/event-stream', 'cache-control': 'no-cache' };
     await expect(fetch(`${nowhere}/v1/watch/x`, { headers })).rejects.toThrow('fetch failed');
     expect((await fetch(`${nowhere}/v1/watch/x`)).status).toBe(503);
   });
 
-  it('says that nothing was done when there is no node', async () => {
+  it('returns not-ready for a write if the node is down', async () => {
     const nowhere = await aFront('nowhere', 60_000);
     const { status, body } = await sendRaw(nowhere, `${head('PUT /x HTTP/1.1', 'Host: x', 'Content-Length: 2')}{}`);
     expect([status, (JSON.parse(body) as { code: string }).code]).toEqual([503, 'not-ready']);
   });
 
-  it('lets a page of a known origin read why, and when to come back', async () => {
+  it('exposes the error and Retry-After to an allowed origin', async () => {
     const nowhere = await aFront('closed', 60_000);
     const refusalFor = async (origin: string) => {
       const { status, headers } = await fetch(`${nowhere}/v1/projects`, { headers: { origin } });
@@ -255,7 +255,7 @@ describe('the proxy of a read worker', () => {
     expect((await refusalFor('https://other.example.com'))[1]).toBeNull();
   });
 
-  it('lets the browser send the request that it asks about, so that the page can read why it is refused', async () => {
+  it('accepts a CORS preflight if the node is down, so that the page can read the error', async () => {
     const nowhere = await aFront('away', 60_000);
     const preflightAnswer = async (headers: Readonly<Record<string, string>>) => {
       const { status, headers: told } = await fetch(`${nowhere}/v1/read`, { method: 'OPTIONS', headers });
@@ -267,7 +267,7 @@ describe('the proxy of a read worker', () => {
     expect(await preflightAnswer({ origin: knownOrigin })).toEqual([503, knownOrigin, null]);
   });
 
-  it('takes no more from the node than the caller takes', async () => {
+  it("applies the client's backpressure to the node", async () => {
     let written = 0;
     let hungUp: Promise<unknown> | undefined;
     answer = (_asked, response) => {
@@ -289,7 +289,7 @@ describe('the proxy of a read worker', () => {
       await wait(300);
       expect(written).toBeLessThan(64 * 1024 ** 2);
     }
-    // And it closes the connection of a client who reads nothing at all.
+    // The proxy also disconnects a client that reads nothing at all.
     socket.resume();
     socket.pause();
     expect(await Promise.race([hungUp, wait(20_000, 'open', { ref: false })])).not.toBe('open');

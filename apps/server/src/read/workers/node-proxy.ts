@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { Agent, request as ask } from 'node:http';
+import { Agent, request as httpRequest } from 'node:http';
 import { isPreflight, preflightHeaders } from '../../common/http/cross-origin';
 import { isEventSource } from '../../common/http/event-source';
 import { problemDocument } from '../../common/http/problem-details.filter';
@@ -11,15 +11,15 @@ import { PlainRequests } from '../fast/plain-requests';
 import { callerHeader, isCallerHeader } from './caller-address';
 
 /**
- * Headers that concern one connection and are not forwarded (RFC 9110, 7.6.1). `Transfer-Encoding` is not among them,
- * because the body of a request is forwarded as it came.
+ * Hop-by-hop headers, which are not forwarded (RFC 9110, section 7.6.1). `Transfer-Encoding` is excluded, because
+ * request bodies are forwarded as received.
  */
 const ofConnection = ['connection', 'keep-alive', 'proxy-connection', 'te', 'upgrade'];
-/** Forwarded even if `Connection` names them. Without them, the message could end elsewhere or reach another host. */
+/** Forwarded even if `Connection` lists them. Dropping them could change the message's framing or target host. */
 const neverDropped: ReadonlySet<string> = new Set(['content-length', 'transfer-encoding', 'host']);
 const withBody: ReadonlySet<string> = new Set(['POST', 'PUT', 'PATCH']);
 
-/** Forwards requests to the node, and its responses back, as streams. If one side closes, so does the other. */
+/** Streams requests to the node and its responses back. If either side closes, so does the other. */
 export class NodeProxy {
   readonly #agent = new Agent({ keepAlive: true, maxFreeSockets: 1_024 });
   readonly #plain: PlainRequests;
@@ -34,7 +34,7 @@ export class NodeProxy {
 
   readonly forward = (request: IncomingMessage, response: ServerResponse): void => {
     if (response.destroyed) return;
-    const asked = ask({
+    const asked = httpRequest({
       agent: this.#agent,
       socketPath: this.nodePath,
       method: request.method,
@@ -42,12 +42,12 @@ export class NodeProxy {
       headers: headersToNode(request),
     });
     hangUpOnSlowReader(response, this.unreadAnswerMs);
-    // The client waits with its body until the node asks for it.
+    // The client holds back its body until the node sends 100 Continue.
     asked.on('continue', () => response.writeContinue());
     asked.once('response', (answer) => forwardAnswer(answer, response));
     asked.on('error', (error: NodeJS.ErrnoException) => {
       asked.destroy();
-      // The node answered before the request was complete, and reads no more of it.
+      // The node responded before the request was complete, and has stopped reading it.
       if (response.headersSent) return void (request.complete || request.socket.destroy());
       if (!response.destroyed) this.#answerAlone(error, request, response);
     });
@@ -59,7 +59,7 @@ export class NodeProxy {
   };
 
   #answerAlone(error: NodeJS.ErrnoException, request: IncomingMessage, response: ServerResponse): void {
-    // An EventSource gives up on any status but 200, but reconnects after a broken connection.
+    // An EventSource gives up on any status other than 200, but reconnects after a broken connection.
     if (isEventSource(request)) return void response.destroy();
     const headers = this.#plain.headersFor(request).flat();
     const { corsOrigins } = this.settings;
@@ -73,7 +73,7 @@ export class NodeProxy {
 const hasBody = ({ headers }: IncomingMessage): boolean =>
   headers['transfer-encoding'] !== undefined || headers['content-length'] !== undefined;
 
-/** The headers to forward, in their order and spelling. */
+/** Returns the end-to-end headers, in their original order and case. */
 function endToEnd({ headers, rawHeaders }: IncomingMessage, alsoDropped: readonly string[] = []): string[] {
   const named = (headers.connection ?? '').split(',').map((token) => token.trim().toLowerCase());
   const dropped = new Set([...ofConnection, ...alsoDropped, ...named.filter((token) => !neverDropped.has(token))]);
@@ -93,17 +93,17 @@ function headersToNode(request: IncomingMessage): string[] {
     const [header = '', value = ''] = kept.slice(at, at + 2);
     if (!isCallerHeader(header)) passed.push(header, value);
   }
-  // HTTP/1.0 needs no Host header, the request to the node does.
+  // HTTP/1.0 does not require a Host header, but the request to the node does.
   if (headers.host === undefined && request.httpVersion === '1.0') passed.push('Host', '');
-  // Without a length, Node would announce a body in chunks.
+  // Without a length, Node would use chunked encoding.
   if (withBody.has(method) && !hasBody(request)) passed.push('Content-Length', '0');
   return passed;
 }
 
 function forwardAnswer(answer: IncomingMessage, response: ServerResponse): void {
-  // Node frames the body again.
+  // Node reframes the body.
   const headers = endToEnd(answer, ['transfer-encoding']);
-  // The node closes a connection if it does not read the rest of the request. The client has to stop sending too.
+  // The node closes the connection if it does not read the rest of the request. The client must stop sending too.
   if (/\bclose\b/i.test(answer.headers.connection ?? '')) headers.push('Connection', 'close');
   response.writeHead(answer.statusCode ?? 502, answer.statusMessage, headers);
   // The first event of a stream may come much later than its headers.
@@ -112,15 +112,15 @@ function forwardAnswer(answer: IncomingMessage, response: ServerResponse): void 
   answer.pipe(response);
 }
 
-/** No node was listening, so it has not received the request. */
+/** These errors mean that the node was not listening, so it did not receive the request. */
 const unheard: ReadonlySet<string | undefined> = new Set(['ECONNREFUSED', 'ENOENT']);
 const changesNothing: ReadonlySet<string | undefined> = new Set(['GET', 'HEAD', 'OPTIONS']);
 
-/** If the node may have received a change, its outcome is unknown here, and 503 would say that it was not made. */
+/** If the node may have received a write, the outcome is unknown. A 503 would wrongly imply that it was not applied. */
 function rejectionOf({ code }: NodeJS.ErrnoException, { method }: IncomingMessage): Rejected {
   return unheard.has(code) || changesNothing.has(method)
-    ? new Rejected('not-ready', { detail: 'The node does not answer.', retryAfterSeconds: 1 })
-    : new Rejected('outcome-unknown', { detail: 'The node ended while it answered.', retryAfterSeconds: 1 });
+    ? new Rejected('not-ready', { detail: 'The node is not responding. Try again.', retryAfterSeconds: 1 })
+    : new Rejected('outcome-unknown', { detail: 'The node stopped while handling the request.', retryAfterSeconds: 1 });
 }
 
 function answerFailure(

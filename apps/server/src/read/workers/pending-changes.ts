@@ -7,12 +7,15 @@ import type { SecretValues } from '../../secrets/secret-values';
 import type { ServedConfig } from '../prepared-answers';
 import type { ApiKeyState, ConfigState } from './messages';
 
-/** Workers store their configs, so one that its secrets expand by more characters than this is left to the node. */
+/**
+ * Workers store resolved configs, so a config that its secrets expand by more characters than this is served by the
+ * node.
+ */
 const maxGrowth = 16 * 1024;
 
 /**
- * The members of a row that reads need, with the values of its secrets; null without the key for one: workers pass on what they
- * do not know.
+ * Returns the fields that reads need, with secrets resolved. Returns null if they cannot be resolved, so that workers
+ * forward reads of this config to the node.
  */
 export function toServedConfig(config: ConfigEntity, secrets: Pick<SecretValues, 'tryFill'>): ServedConfig | null {
   const filled = secrets.tryFill(config, maxGrowth);
@@ -26,7 +29,7 @@ export interface ServedRows {
   readonly apiKeys: readonly ApiKeyState[];
 }
 
-/** The changes since the last message to the workers, which only need the last one of each row. */
+/** Buffers changes since the last message to the workers, keeping only the latest for each row. */
 export class PendingChanges {
   #configs = new Map<string, ConfigState>();
   #apiKeys = new Map<string, ApiKeyState>();
@@ -43,7 +46,7 @@ export class PendingChanges {
     }
   }
 
-  /** The key is no longer valid, although its row is still there. */
+  /** Marks an API key as invalid even though its row still exists. */
   endKey(hash: string): void {
     this.#apiKeys.set(hash, [hash, null]);
   }

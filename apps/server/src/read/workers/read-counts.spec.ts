@@ -1,7 +1,7 @@
 import { WorkerCounts } from './read-counts';
 
-describe('what a worker counts', () => {
-  it('is gathered by labels and by the bounds of durations, and told once', () => {
+describe('WorkerCounts', () => {
+  it('groups reads by labels and duration bucket, and resets when drained', () => {
     const labels = { method: 'GET', route: '/v1/read/:apiKey/:key', status: '200' };
     const counts = new WorkerCounts();
     for (const seconds of [0.0004, 0.0006, 0.002, 60]) counts.add(labels, seconds);

@@ -1,4 +1,4 @@
-/** Upper bounds of the durations that requests are counted by, in seconds. */
+/** Upper bounds of the request duration histogram buckets, in seconds. */
 export const durationBounds = [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10] as const;
 
 export interface ReadLabels {
@@ -7,7 +7,7 @@ export interface ReadLabels {
   readonly status: string;
 }
 
-/** Reads with the same labels whose durations lie between the same two bounds. */
+/** Reads with the same labels and the same duration bucket. */
 export interface CountedReads extends ReadLabels {
   count: number;
   /** The sum of their durations. */
@@ -16,7 +16,7 @@ export interface CountedReads extends ReadLabels {
 
 export type ReadCounts = readonly CountedReads[];
 
-/** The answers of a worker since its last report to the node. */
+/** Counts the reads that a worker has served since its last report to the node. */
 export class WorkerCounts {
   #counted = new Map<string, CountedReads>();
 

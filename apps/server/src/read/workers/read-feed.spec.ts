@@ -14,10 +14,10 @@ import { restoreProject } from '../../projects/commands/restore-project.command'
 import type { SecretValues } from '../../secrets/secret-values';
 import type { Replica } from './replica';
 
-/** So long that each config is a piece of its own when a worker is filled. */
+/** Long enough that each config is sent in its own batch during a full sync. */
 const filler = 'x'.repeat(130_000);
 
-/** Some are refused, as in life. */
+/** Applies one of several kinds of write. Some of them are rejected, as in production. */
 function write(machine: MachineWithLog, kind: number, n: number): Applied {
   const key = keys[n % keys.length] ?? 'a';
   const at = { projectId: 'p1', key };
@@ -104,7 +104,7 @@ async function play(steps: readonly Step[]): Promise<void> {
     for (const replica of workers.replicas) workers.check(replica);
   }
   await Promise.all(answers);
-  // Questions of one turn are asked together, so some changes still wait for one.
+  // Confirmations in the same turn are batched, so some changes are still waiting for one.
   for (const change of workers.beforeConfirmed.splice(0)) change();
   for (let n = 0; n < 500 && workers.replicas.some(({ isServing }) => !isServing); n++) await turn();
   for (const replica of workers.replicas) {
@@ -116,7 +116,7 @@ async function play(steps: readonly Step[]): Promise<void> {
   workers.close();
 }
 
-/** A client that has been shown a state by one worker is shown no earlier one by another. */
+/** Checks monotonic reads: after one worker has served a state, no other worker serves an older one. */
 async function catchUp(batches: readonly Batch[]): Promise<void> {
   const machine = aConfigMachine();
   addSchema(machine, 's');
@@ -143,22 +143,22 @@ async function catchUp(batches: readonly Batch[]): Promise<void> {
   workers.close();
 }
 
-describe('the feed of read workers', () => {
-  it('brings a worker up to what another has shown', async () => {
+describe('ReadFeed', () => {
+  it('catches a worker up to the state that another has served', async () => {
     await fc.assert(fc.asyncProperty(fc.array(batch, { maxLength: 10 }), catchUp), { numRuns: 30 });
   });
 
-  it('confirms a worker behind every change before it, and shows each index as it was', async () => {
+  it('confirms a worker only after all earlier changes, and keeps each index consistent', async () => {
     await fc.assert(fc.asyncProperty(fc.array(aStep, { maxLength: 40 }), play), { numRuns: 100 });
   });
 
-  it('tells the worker that comes after all have died nothing that was not told to them', async () => {
+  it('does not replay stale changes to a worker that starts after all others died', async () => {
     const machine = aConfigMachine();
     addSchema(machine, 's');
     addConfig(machine, 'p1', 'a', 's');
     const workers = new FedWorkers(machine);
     workers.join();
-    // A key that was made, and a version, in the moment in which they die; the next ones while there is nobody.
+    // A config and an API key change just as the workers die, and again while there are none.
     workers.apply([() => write(machine, 1, 0), () => write(machine, 3, 0)]);
     workers.leave();
     workers.apply([() => write(machine, 1, 4), () => write(machine, 3, 1)]);
@@ -171,7 +171,7 @@ describe('the feed of read workers', () => {
     workers.close();
   });
 
-  it('confirms nobody while the node must not serve, and says so at once', async () => {
+  it('immediately declines confirmations while the node is not ready', async () => {
     const workers = new FedWorkers(aConfigMachine());
     workers.join();
     const [replica] = workers.replicas as [Replica];
@@ -188,7 +188,7 @@ describe('the feed of read workers', () => {
   });
 });
 
-it('sends a new worker configs in small pieces also if the values of their secrets are long', async () => {
+it('keeps the batches of a full sync small even if secrets expand the configs', async () => {
   const machine = aConfigMachine();
   addSchema(machine, 's');
   for (const key of keys) addConfig(machine, 'p1', key, 's');

@@ -22,15 +22,15 @@ import type { ServedRows } from './pending-changes';
 import { PendingChanges, toServedConfig } from './pending-changes';
 import type { WorkerChannel } from './worker-channel';
 
-/** A new worker gets the state in pieces. Each ends after this many characters or rows. */
+/** A new worker receives the state in batches of at most about this many characters or rows. */
 const pieceCharacters = 128 * 1024;
 const pieceRows = 1_000;
 const freshEveryMs = 50;
 
 /**
- * Sends changes and confirmations to the read workers. A confirmation follows all changes that were applied before it.
- * A new worker gets the whole state in pieces while the log continues: each row as it is at that moment, followed by
- * later changes. So at the end nothing is missing or outdated.
+ * Sends changes and confirmations to the read workers. A confirmation is sent after all changes applied before it. A
+ * new worker receives the full state in batches while the log keeps advancing. Each row is sent as it is at that moment
+ * and followed by any later changes, so nothing is missing or stale at the end.
  */
 @Injectable()
 export class ReadFeed implements OnModuleDestroy {
@@ -62,13 +62,13 @@ export class ReadFeed implements OnModuleDestroy {
     this.#sendChanges();
     this.#channels.add(channel);
     this.#ticks ??= setInterval(() => this.#sendFreshness(), freshEveryMs).unref();
-    // A node that is still starting reports its state as replaced when it has one.
+    // A node that is still starting emits a `replaced` event once its state is loaded.
     if (this.node.isStarted) void this.#fill(channel);
   }
 
   remove(channel: WorkerChannel): void {
     this.#channels.delete(channel);
-    // Changes are not noted while there is no worker: sent later, they could bring back a key that was replaced.
+    // Changes are not recorded while there are no workers. Sending the stale ones later could revive a rotated API key.
     if (this.#channels.size === 0) this.#pending.clear();
   }
 
@@ -78,8 +78,8 @@ export class ReadFeed implements OnModuleDestroy {
   }
 
   /**
-   * Uses the barrier that all reads of the node share. A `local` read needs no round: the answer only has to come after
-   * everything that the node, or another worker, has already shown.
+   * Uses the read barrier that all reads on the node share. A `local` read needs no round: the reply only has to follow
+   * everything that the node or another worker has already served.
    */
   confirm(channel: WorkerChannel, question: number, level: ReadLevel): void {
     const sendUnconfirmed = (): void => channel.send({ type: 'unconfirmed', question });
@@ -95,14 +95,14 @@ export class ReadFeed implements OnModuleDestroy {
 
   get #freshness(): Freshness {
     const isKnown = this.node.isStarted && this.node.barrier.wasConfirmed;
-    // In this order, because time that passes between the two must make the state older, never younger.
+    // Read the clock first, so that any delay between the two readings overstates the age instead of understating it.
     const now = monotonicMs();
     return { isServing: this.readiness.reason === null, confirmedAt: isKnown ? now - this.node.barrier.ageMs : null };
   }
 
   /**
-   * A deleted project keeps its rows for a while: without its keys, workers pass its reads on. When it is back, they need rows
-   * that a newer worker never had, so all are filled again.
+   * A deleted project keeps its rows for a while, so its API keys are invalidated to make workers forward its reads.
+   * Restoring it needs rows that newer workers never received, so all workers are synced again.
    */
   #followDeletions(events: Applied['events']): void {
     for (const { type, payload } of events) {
@@ -158,7 +158,7 @@ export class ReadFeed implements OnModuleDestroy {
       if (!isWanted()) return;
     }
     this.#sendChanges();
-    // These changes may have begun another fill.
+    // Sending these changes may have started another sync.
     if (!isWanted()) return;
     channel.send({ type: 'fresh', ...this.#freshness });
     channel.send({ type: 'filled' });
@@ -166,7 +166,7 @@ export class ReadFeed implements OnModuleDestroy {
 }
 
 /**
- * Yields the rows that reads need, in pieces. Each piece comes from the state of its moment, so it has to be sent before
+ * Yields the rows that reads need, in batches. Each batch reflects the state at that moment, so it must be sent before
  * the next entry is applied.
  */
 function* piecesOf(state: () => StateView, secrets: SecretValues): Generator<Partial<ServedRows>> {
@@ -182,7 +182,7 @@ function* piecesOf(state: () => StateView, secrets: SecretValues): Generator<Par
     configWalk.next(state().of(configs), (row) => {
       const config = toServedConfig(row, secrets);
       served.push([row.projectId, row.key, config]);
-      // With the values of secrets, which may be far longer than the references.
+      // Count the resolved content, which may be much longer than the references.
       return (characters += config?.content.length ?? 0) >= pieceCharacters;
     });
     yield { configs: served };

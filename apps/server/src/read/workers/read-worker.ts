@@ -1,6 +1,7 @@
 /**
- * The program of a read worker, a process beside the node. It gets connections from the node, answers plain reads from a
- * copy of the state, and forwards all other requests to the node. It ends when its channel to the node closes.
+ * Entry point of a read worker, a child process of the node. It receives connections from the node, serves simple reads
+ * from a replica of the state, and forwards all other requests to the node. It exits when its channel to the node
+ * closes.
  */
 import './worker-signals';
 import '../../common/no-debugger';
@@ -55,7 +56,7 @@ class RecordedReads implements ReadRecorder {
   }
 }
 
-/** The node answers requests that the caller sampled, because only the node makes spans. */
+/** Sampled requests go to the node, because only the node creates spans. */
 const isSampled = ({ headers }: IncomingMessage): boolean =>
   typeof headers['traceparent'] === 'string' && /-[\da-f][13579bdf]$/.test(headers['traceparent']);
 
@@ -75,7 +76,7 @@ function serve({
   if (keyPair !== null) hangUpWithoutTls(server);
   const proxy = new NodeProxy(nodePath, unreadAnswerMs, settings);
   const reads = new FastReads(replica, new PreparedAnswers(), new RecordedReads(), noLimit, settings);
-  // The node cannot take over a TLS connection, because its session is in this process.
+  // A TLS connection cannot be handed back to the node, because its session state lives in this process.
   const forward = open.awaiting((request, response) =>
     keyPair === null && isReturnable(request, response)
       ? giveBack(request, response, proxy.forward)
@@ -91,29 +92,29 @@ function serve({
   );
   for (const expectation of ['checkContinue', 'checkExpectation'] as const)
     server.on(expectation, (request, response) => forwardToNode(open, proxy, request, response));
-  // A server that does not listen has no timeouts for slow clients. Errors here end the process.
+  // Node enforces slow-client timeouts only on a listening server. An error here exits the process.
   server.listen(ownPath, () => sendToNode({ type: 'listening' }));
 }
 
-/** Confirms the connection before reading anything. From then on the node no longer keeps it open. */
+/** Confirms the connection before reading from it, so that the node can close its own handle. */
 process.on('message', ({ connection }: HandedOver, socket: Socket | undefined) => {
   sendToNode({ type: 'taken', connection });
-  // Without a socket: the client had gone before the connection arrived.
+  // There is no socket if the client disconnected during the handoff.
   if (!server || !socket) return void socket?.destroy();
   connections++;
   socket.once('close', () => connections--);
   server.emit('connection', socket);
 });
 
-/** Node emits no `request` event for a request with an `Expect` header, so it is added to the open ones here. */
+/** Node emits no `request` event for a request with an `Expect` header, so it is tracked as open here. */
 function forwardToNode(open: OpenRequests, proxy: NodeProxy, request: IncomingMessage, response: ServerResponse): void {
   open.awaitEnd(response);
   proxy.forward(request, response);
 }
 
 /**
- * Stops as the node does: accepts no connections, and closes each one after its response. The node kills a worker that
- * takes too long.
+ * Shuts down like the node: stops accepting connections and closes each one after its response. The node kills a worker
+ * that takes too long.
  */
 async function stop(): Promise<void> {
   if (server && requests) await close(server, requests);
@@ -126,7 +127,7 @@ async function close(server: Server, requests: OpenRequests): Promise<void> {
   requests.hangUpAfterEach();
   server.closeIdleConnections();
   await requests.waitUntilEmpty();
-  // The server does not count connections that the node has handed over.
+  // The server does not count connections that the node handed over.
   for (let waited = 0; connections > 0 && waited < lastAnswersMs; waited += 5) await wait(5);
 }
 
@@ -138,6 +139,6 @@ const reader = new FrameReader((received) => {
   else if (message.type === 'stop') void stop();
 });
 channel.on('data', (chunk: Buffer) => reader.push(chunk));
-// The node has ended, or no longer wants this worker.
+// The node has exited, or has dropped this worker.
 for (const event of ['end', 'error', 'close'] as const) channel.on(event, () => process.exit(0));
 setInterval(() => sendToNode({ type: 'counts', counts: counts.drain() }), countsEveryMs);

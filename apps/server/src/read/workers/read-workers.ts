@@ -26,7 +26,10 @@ import type { WorkerChannel } from './worker-channel';
 
 const leastUnsentBytes = 64 * 1024 ** 2;
 
-/** The processes that share the port and answer reads: started with the node, replaced when they die, ended with it. */
+/**
+ * The pool of processes that share the port and serve reads. They start and stop with the node, and are restarted if
+ * they die.
+ */
 @Injectable()
 export class ReadWorkers implements OnModuleDestroy {
   readonly #workers: SupervisedWorker[] = [];
@@ -35,7 +38,7 @@ export class ReadWorkers implements OnModuleDestroy {
   #answered = 0;
   #directory: string | undefined;
   readonly #balancer = new ConnectionBalancer(this.#workers);
-  /** Applies the limits of the node to a connection that a worker has returned. */
+  /** Applies the node's connection limits to a connection that a worker has handed back. */
   readonly #limit: (connection: Socket) => void;
   #onEnded: (() => void) | undefined;
 
@@ -51,12 +54,12 @@ export class ReadWorkers implements OnModuleDestroy {
     });
   }
 
-  /** The number of workers that take connections. */
+  /** The number of workers that accept connections. */
   get living(): number {
     return this.#workers.filter(({ isListening }) => isListening).length;
   }
 
-  /** Reads that workers answered themselves. */
+  /** The number of reads that workers served without forwarding. */
   get answered(): number {
     return this.#answered;
   }
@@ -65,23 +68,23 @@ export class ReadWorkers implements OnModuleDestroy {
     return this.#restarts;
   }
 
-  /** The listener gets the answers of a worker since its last report. */
+  /** The listener receives the reads that a worker has served since its last report. */
   onCounts(listener: (counts: ReadCounts) => void): void {
     this.#onCounts.push(listener);
   }
 
   /**
-   * The node answers on a socket that only this account can reach, and hands the connections of its port to the workers.
-   * Resolves with the port; rejects when it cannot be had.
+   * Makes the node listen on a Unix socket that only this OS user can access, and hands the connections on its port to
+   * the workers. Resolves with the port, or rejects if it cannot be bound.
    */
   async listen(server: Server): Promise<number> {
     this.#directory = mkdtempSync(join(tmpdir(), 'config-guardian-'));
     const nodePath = join(this.#directory, 'node');
     readForwardedAddresses(server, this.certificates.api !== undefined);
-    // These connections come from workers. Closing one while a request is on its way would lose the request.
+    // These connections come from workers. Closing one as a request arrives would lose that request.
     server.keepAliveTimeout = 0;
     await once(server.listen(nodePath), 'listening');
-    // One after the other: the machine is busy with the node's own start.
+    // Start them one at a time, because the machine is already busy starting the node.
     for (let n = 0; n < this.environment.readWorkers; n++) await this.#startOne(server, this.#directory, n);
     try {
       return await this.#balancer.listen(this.environment.port, this.environment.host, this.logger);
@@ -91,7 +94,7 @@ export class ReadWorkers implements OnModuleDestroy {
     }
   }
 
-  /** Resolves when all have answered what was under way, and ended. */
+  /** Resolves when all workers have finished their in-flight requests and exited. */
   stop(): Promise<void> {
     this.#balancer.close();
     for (const worker of this.#workers) worker.stop();
@@ -123,7 +126,7 @@ export class ReadWorkers implements OnModuleDestroy {
         settings: {
           ...fastReadSettings(this.environment),
           nodePath: join(directory, 'node'),
-          // Each process has its own, because the one before it may have left its socket behind.
+          // Unique per process, because the previous one may have left its socket file behind.
           ownPath: join(directory, `worker-${place}-${++processes}`),
           limitsReads: rateLimitRead !== null || rateLimitAddress !== null,
           tracesReads: tracesTarget(this.environment) !== null,
@@ -134,7 +137,7 @@ export class ReadWorkers implements OnModuleDestroy {
       });
       const worker = new SupervisedWorker({
         settings,
-        // There is room for some contents of the largest size.
+        // Leaves room for several configs of the maximum size.
         mostUnsentBytes: Math.max(leastUnsentBytes, 4 * maxContentBytes),
         onStart: (channel) => this.feed.add(channel),
         onMessage: (channel, message) => this.#onMessage(channel, message, server),
@@ -180,7 +183,7 @@ export class ReadWorkers implements OnModuleDestroy {
     this.#balancer.assign();
     if (restartInMs !== undefined) {
       this.#restarts += 1;
-      this.logger.warn({ processId, code, signal, reason, restartInMs }, 'a read worker ended and is replaced');
+      this.logger.warn({ processId, code, signal, reason, restartInMs }, 'read worker exited, restarting it');
     }
     this.#tellEnded();
   }

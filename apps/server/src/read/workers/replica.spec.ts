@@ -24,8 +24,8 @@ function filled(now = 100): { replica: Replica; asked: number[] } {
   return { replica, asked };
 }
 
-describe('a replica', () => {
-  it('serves nothing before all of the state is there, nor while another takes its place', () => {
+describe('Replica', () => {
+  it('serves nothing until a full sync has completed', () => {
     const replica = new Replica(() => undefined);
     for (const message of [{ type: 'begin' }, fresh, state] as const) {
       replica.receive(message);
@@ -38,7 +38,7 @@ describe('a replica', () => {
     expect([replica.config('shop', 'app'), replica.projectOf(apiKey)]).toEqual([undefined, undefined]);
   });
 
-  it('holds what it was told, until it is told that it is gone', () => {
+  it('keeps configs and API keys until they are deleted', () => {
     const { replica } = filled();
     expect([replica.config('shop', 'app'), replica.projectOf(apiKey), replica.index]).toEqual([config, 'shop', 5]);
     replica.receive({ type: 'changes', index: 6, ownFrom: 1, configs: [['shop', 'app', null]], apiKeys: [] });
@@ -47,13 +47,13 @@ describe('a replica', () => {
     expect(replica.projectOf(apiKey)).toBeUndefined();
   });
 
-  it('serves no more once the node does not', () => {
+  it('stops serving when the node does', () => {
     const { replica } = filled();
     replica.receive({ type: 'fresh', isServing: false, confirmedAt: 100 });
     expect(replica.isServing).toBe(false);
   });
 
-  it('grows older as long as nobody says otherwise', () => {
+  it('ages until it receives a newer confirmation', () => {
     const { replica } = filled(1_100);
     expect(replica.ageMs).toBe(1_000);
     replica.receive({ type: 'fresh', isServing: true, confirmedAt: 1_090 });
@@ -62,7 +62,7 @@ describe('a replica', () => {
     expect(new Replica(() => undefined).ageMs).toBe(Infinity);
   });
 
-  it('asks once for all reads of a turn, and again for those of the next', async () => {
+  it('sends one confirmation request per event loop turn', async () => {
     const { replica, asked } = filled();
     const [one, other] = [replica.confirm(), replica.confirm()];
     expect(one).toBe(other);
@@ -79,7 +79,7 @@ describe('a replica', () => {
     await expect(next).rejects.toThrow('could not confirm');
   });
 
-  it('asks apart for local reads, which need no round', async () => {
+  it('sends a separate request for local reads, which need no round', async () => {
     const levels: string[] = [];
     const replica = new Replica((_question, level) => levels.push(level));
     void Promise.all([replica.catchUp(), replica.confirm(), replica.catchUp()]);
@@ -87,12 +87,12 @@ describe('a replica', () => {
     expect(levels.sort()).toEqual(['linearizable', 'local']);
   });
 
-  it('passes reads on when the node answers none of its questions', async () => {
+  it('fails confirmations if too many are unanswered', async () => {
     const { replica } = filled();
     for (let n = 0; n < 1_000; n++) {
       replica.confirm().catch(() => undefined);
       await turn();
     }
-    await expect(replica.confirm()).rejects.toThrow('does not answer');
+    await expect(replica.confirm()).rejects.toThrow('is not responding');
   });
 });

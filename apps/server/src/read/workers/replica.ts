@@ -11,10 +11,10 @@ interface Question {
   readonly reject: (error: Error) => void;
 }
 
-/** The most unanswered questions. With more, the node is so slow that it had better answer the reads itself. */
+/** Maximum outstanding confirmation requests. Beyond that the node is so slow that reads are better forwarded to it. */
 const mostQuestions = 1_000;
 
-/** A worker's copy of what reads need of the node's state. Only messages from the node change it. */
+/** A worker's copy of the state that reads need. Only messages from the node change it. */
 export class Replica implements ReadSource {
   readonly #configs = new Map<string, ServedConfig>();
   readonly #projects = new Map<string, string>();
@@ -63,12 +63,12 @@ export class Replica implements ReadSource {
     return this.#configs.get(encodeKey([projectId, key]));
   }
 
-  /** Always: the node or another worker may have shown a newer state. */
+  /** Always true, because the node or another worker may have served newer state. */
   get isBehind(): boolean {
     return true;
   }
 
-  /** Never: the node has this response, and forwarding costs little beside its size. */
+  /** Never cached here: the node has this response, and forwarding is cheap relative to its size. */
   projectAtHand(): undefined {
     return undefined;
   }
@@ -81,11 +81,11 @@ export class Replica implements ReadSource {
     return this.#question('local');
   }
 
-  /** All reads of one turn of the event loop share a question, which is sent at the end of the turn. */
+  /** All reads in one turn of the event loop share a confirmation request, which is sent at the end of the turn. */
   #question(level: ReadLevel): Promise<void> {
     const asking = this.#asking[level];
     if (asking) return asking;
-    if (this.#questions.size >= mostQuestions) return Promise.reject(new Error('the node does not answer'));
+    if (this.#questions.size >= mostQuestions) return Promise.reject(new Error('the node is not responding'));
     const question = ++this.#lastQuestion;
     const answered = new Promise<void>((resolve, reject) => this.#questions.set(question, { resolve, reject }));
     setImmediate(() => {

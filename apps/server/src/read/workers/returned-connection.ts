@@ -2,7 +2,9 @@ import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import { isCallerHeader } from './caller-address';
 
-/** Sent with a connection: the request that the worker has already read from it. The node reads it again. */
+/**
+ * Sent along with a connection: the request head that the worker has already read, so that the node can parse it again.
+ */
 export interface Returned {
   readonly head: string;
 }
@@ -10,8 +12,8 @@ export interface Returned {
 const stream = /^\/v1\/watch(?:[/?]|$)/;
 
 /**
- * Whether to hand the whole connection back to the node. A stream would otherwise pass through both processes for as
- * long as it lasts. Only possible if no other request on it would be lost.
+ * Whether to hand the whole connection back to the node. Otherwise a watch stream would pass through both processes for
+ * its whole life. This is possible only if no other request on the connection would be lost.
  */
 export const isReturnable = (request: IncomingMessage, response: ServerResponse): boolean =>
   request.method === 'GET' &&
@@ -21,7 +23,7 @@ export const isReturnable = (request: IncomingMessage, response: ServerResponse)
   request.headers['transfer-encoding'] === undefined &&
   response.socket !== null;
 
-/** Sends the connection to the node. If that is not possible, `answerHere` gets the request. */
+/** Sends the connection to the node, or calls `fallback` if that is not possible. */
 export function giveBack(
   request: IncomingMessage,
   response: ServerResponse,
@@ -36,7 +38,7 @@ export function giveBack(
     // Otherwise both processes would track which connections came from this server.
     Object.assign(socket, { server: null });
     process.send(returned, socket, {}, () => {
-      // The node has the connection now; this releases our objects for it.
+      // The node now owns the connection, so release the local objects.
       socket.destroy();
       response.destroyed = true;
       response.emit('close');
@@ -51,7 +53,7 @@ function headOf({ method, url, rawHeaders }: IncomingMessage): string {
   return [...lines, '', ''].join('\r\n');
 }
 
-/** The server reads the request as if the client had connected to it directly. */
+/** Replays the request to the server as if the client had connected directly. */
 export function takeBack(server: Server, connection: Socket, { head }: Returned): void {
   connection.unshift(Buffer.from(head, 'latin1'));
   server.emit('connection', connection);

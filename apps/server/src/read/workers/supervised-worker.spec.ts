@@ -4,7 +4,7 @@ import { Duplex } from 'node:stream';
 import type { WorkerEnd } from './supervised-worker';
 import { RestartDelay, SupervisedWorker } from './supervised-worker';
 
-/** What Node gives when there are too many open files: no process, and no end of it, but an event. */
+/** Mimics Node with too many open files: no process and no `exit` event, only an `error` event. */
 function unborn(): never {
   const worker = new EventEmitter();
   process.nextTick(() => worker.emit('error', new Error('spawn node EMFILE')));
@@ -15,7 +15,7 @@ function withoutMemory(): never {
   throw new Error('spawn ENOMEM');
 }
 
-/** It runs, and says nothing. */
+/** A process that runs but never sends a message. */
 function silent(): never {
   const worker = new EventEmitter();
   const channel = new Duplex({ read: () => undefined, write: (_chunk, _encoding, done) => done() });
@@ -23,13 +23,13 @@ function silent(): never {
   return Object.assign(worker, { pid: 1, stdio, kill: () => worker.emit('exit', null, 'SIGKILL') }) as never;
 }
 
-describe('a place for a read worker', () => {
+describe('SupervisedWorker', () => {
   afterEach(() => {
     jest.useRealTimers();
     jest.restoreAllMocks();
   });
 
-  it('gives each worker that says nothing twice the time to start that the one before it had', () => {
+  it('doubles the startup timeout after each worker that never responds', () => {
     jest.useFakeTimers();
     jest.spyOn(childProcess, 'fork').mockImplementation(silent);
     const ends: number[] = [];
@@ -49,7 +49,7 @@ describe('a place for a read worker', () => {
   it.each([
     ['too many open files', 'it could not be started', unborn],
     ['no memory', 'spawn ENOMEM', withoutMemory],
-  ])('is filled later on a machine with %s', async (_what, reason, fork) => {
+  ])('retries the start on a machine with %s', async (_what, reason, fork) => {
     const forks = jest.spyOn(childProcess, 'fork').mockImplementation(fork);
     const told = new EventEmitter();
     const worker = new SupervisedWorker({
@@ -66,8 +66,8 @@ describe('a place for a read worker', () => {
   });
 });
 
-describe('the delay before a worker is started again', () => {
-  it('grows with each death at the start, up to a bound, and begins anew behind a long life', () => {
+describe('RestartDelay', () => {
+  it('backs off after each early crash, up to a limit, and resets after a long uptime', () => {
     const delay = new RestartDelay();
     const delays = Array.from({ length: 9 }, () => delay.afterDeath(50, false));
     expect(delays).toEqual([100, 200, 400, 800, 1_600, 3_200, 6_400, 10_000, 10_000]);
@@ -75,7 +75,7 @@ describe('the delay before a worker is started again', () => {
     expect(delay.afterDeath(50, false)).toBe(200);
   });
 
-  it('is short, and never nothing, for the last that lived, however often it died', () => {
+  it('stays short but nonzero if no other worker is alive', () => {
     const delay = new RestartDelay();
     const delays = Array.from({ length: 9 }, () => delay.afterDeath(50, true));
     expect(delays).toEqual([100, 200, 250, 250, 250, 250, 250, 250, 250]);

@@ -8,9 +8,9 @@ import type { Returned } from './returned-connection';
 import { WorkerChannel } from './worker-channel';
 import { forkWorker } from './worker-process';
 
-/** A worker reports its counts twice a second. One that is silent for this many seconds hangs. */
+/** A worker reports its counts twice a second. If it is silent for this many seconds, it is considered hung. */
 const mostSilentSeconds = 15;
-/** The limit grows up to this while new workers never report. */
+/** The timeout doubles up to this limit while new workers fail to report. */
 const longestStartSeconds = 240;
 
 export interface WorkerParts {
@@ -19,7 +19,7 @@ export interface WorkerParts {
   readonly onStart: (channel: WorkerChannel) => void;
   readonly onMessage: (channel: WorkerChannel, message: FromWorker) => void;
   readonly onReturn: (connection: Socket, returned: Returned) => void;
-  /** The worker can take a connection. */
+  /** Called when the worker can accept a connection. */
   readonly onFree: () => void;
   /** Whether any worker of the node is alive. */
   readonly isAnyAlive: () => boolean;
@@ -31,13 +31,13 @@ export interface WorkerEnd {
   readonly processId: number | undefined;
   readonly code: number | null;
   readonly signal: string | null;
-  /** Why the node ended it, if it did. */
+  /** Why the node killed the worker, if it did. */
   readonly reason: string | undefined;
-  /** Undefined if no other process takes its place. */
+  /** Undefined if the worker will not be restarted. */
   readonly restartInMs: number | undefined;
 }
 
-/** One place for a worker: the process in it is replaced when it ends. */
+/** Supervises one worker process, and restarts it when it exits. */
 export class SupervisedWorker implements Backend {
   readonly #delay = new RestartDelay();
   #worker: ChildProcess | undefined;
@@ -74,7 +74,7 @@ export class SupervisedWorker implements Backend {
     try {
       forked = forkWorker();
     } catch (error) {
-      // The machine may have room for it again in a moment.
+      // The machine may have the resources again shortly.
       this.#reason = (error as Error).message;
       return this.#onEnd(undefined, { processId: undefined, code: null, signal: null }, 0);
     }
@@ -85,7 +85,7 @@ export class SupervisedWorker implements Backend {
     const startedAt = performance.now();
     const channel: WorkerChannel = new WorkerChannel(socket, {
       mostUnsentBytes: this.parts.mostUnsentBytes,
-      onBehind: () => this.kill('too much waits for it'),
+      onBehind: () => this.kill('its message backlog is too large'),
       onMessage: (message) => {
         this.#silentSeconds = 0;
         this.#mostSilentSeconds = mostSilentSeconds;
@@ -99,7 +99,7 @@ export class SupervisedWorker implements Backend {
     this.#silentSeconds = 0;
     const watch = setInterval(() => this.#watch(), 1_000).unref();
     worker.on('message', (returned: Returned, connection: Socket | undefined) => {
-      // Undefined if the client has gone by now.
+      // Undefined if the client has disconnected in the meantime.
       if (connection) this.parts.onReturn(connection, returned);
     });
     worker.once('exit', (code: number | null, signal: string | null) => {
@@ -109,12 +109,12 @@ export class SupervisedWorker implements Backend {
     });
   }
 
-  /** The certificate for new connections. */
+  /** Sets the certificate for new connections. */
   show(keyPair: KeyPair): void {
     this.#channel?.send({ type: 'key-pair', keyPair });
   }
 
-  /** The worker exits when its requests have ended. */
+  /** The worker exits once its in-flight requests have finished. */
   stop(): void {
     this.#isStopping = true;
     clearTimeout(this.#restart);
@@ -135,9 +135,9 @@ export class SupervisedWorker implements Backend {
 
   #watch(): void {
     if (++this.#silentSeconds <= this.#mostSilentSeconds) return;
-    // On a busy machine a worker may need longer than that to start, and so would each that takes its place.
+    // On a busy machine, startup may take longer than the timeout, and each replacement would be killed too.
     this.#mostSilentSeconds = Math.min(longestStartSeconds, 2 * this.#mostSilentSeconds);
-    this.kill('it was silent for too long');
+    this.kill('it stopped responding');
   }
 
   #onEnd(
@@ -156,16 +156,16 @@ export class SupervisedWorker implements Backend {
 
 const shortestMs = 100;
 const longestMs = 10_000;
-/** If no other worker is alive, because nobody answers on the port meanwhile. */
+/** The maximum delay if no other worker is alive, because the port is not being served in the meantime. */
 const longestAsLastMs = 250;
-/** A worker that lived this long did not fail at its start. */
+/** A worker that ran for this long did not crash on startup. */
 const soundAfterMs = 10_000;
 
-/** How long to wait before a worker is started again: longer each time that it dies soon after its start. */
+/** Exponential backoff for restarting a worker that keeps crashing soon after startup. */
 export class RestartDelay {
   #soonDeaths = 0;
 
-  /** `wasLast`: no other worker is alive. */
+  /** `wasLast` is true if no other worker is alive. */
   afterDeath(livedMs: number, wasLast: boolean): number {
     if (livedMs >= soundAfterMs) this.#soonDeaths = 0;
     return Math.min(wasLast ? longestAsLastMs : longestMs, shortestMs * 2 ** this.#soonDeaths++);

@@ -3,8 +3,8 @@ import { Duplex } from 'node:stream';
 import { setImmediate as turn } from 'node:timers/promises';
 import { WorkerChannel } from './worker-channel';
 
-describe('the channel to a read worker', () => {
-  it('gives a worker up for which too much waits', async () => {
+describe('WorkerChannel', () => {
+  it('reports a worker whose backlog is too large', async () => {
     let isBehind = false;
     const never = new Duplex({ write: () => undefined, read: () => undefined });
     const channel = new WorkerChannel(never as unknown as Socket, {

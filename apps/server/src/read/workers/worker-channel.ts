@@ -4,17 +4,14 @@ import type { FromNode, FromWorker } from './messages';
 
 export interface ChannelParts {
   readonly onMessage: (message: FromWorker) => void;
-  /** More than `mostUnsentBytes` wait for the worker. */
+  /** Called when the worker's backlog exceeds `maxUnsentBytes`. */
   readonly onBehind: () => void;
   readonly mostUnsentBytes?: number;
 }
 
 const defaultMostUnsentBytes = 64 * 1024 ** 2;
 
-/**
- * The node's end of the channel to one worker. Messages arrive in the order of sending; otherwise the worker is
- * replaced.
- */
+/** The node's end of the channel to one worker. Messages arrive in order, or else the worker is restarted. */
 export class WorkerChannel {
   #isCorked = false;
   #fills = 0;
@@ -25,7 +22,7 @@ export class WorkerChannel {
   ) {
     const reader = new FrameReader((message) => parts.onMessage(message as FromWorker));
     socket.on('data', (chunk: Buffer) => reader.push(chunk));
-    // Errors mean that the worker has ended, which is handled elsewhere.
+    // An error means that the worker has exited, which is handled elsewhere.
     socket.on('error', () => undefined);
   }
 
@@ -33,7 +30,9 @@ export class WorkerChannel {
     this.sendFrame(frame(message));
   }
 
-  /** For a message that was encoded once for all workers. Messages of one turn of the event loop leave together. */
+  /**
+   * Sends a message that was encoded once for all workers. Messages from the same event loop turn are written together.
+   */
   sendFrame(bytes: Buffer): void {
     if (this.socket.destroyed) return;
     if (!this.#isCorked) {
@@ -48,7 +47,9 @@ export class WorkerChannel {
     if (this.socket.writableLength > (this.parts.mostUnsentBytes ?? defaultMostUnsentBytes)) this.parts.onBehind();
   }
 
-  /** Resolves when the worker can take more, but never in the same turn of the event loop, so that others get theirs. */
+  /**
+   * Resolves when the worker can accept more data. Always yields to the event loop first, so that other work can run.
+   */
   async waitForDrain(): Promise<void> {
     await new Promise<void>((resolve) => setImmediate(resolve));
     if (this.socket.destroyed || !this.socket.writableNeedDrain) return;
@@ -57,7 +58,9 @@ export class WorkerChannel {
     });
   }
 
-  /** A new fill replaces the one before it. The result tells whether this one is still wanted. */
+  /**
+   * Starts a full sync, superseding any earlier one. The returned function reports whether this sync is still current.
+   */
   beginFill(): () => boolean {
     const fill = ++this.#fills;
     this.send({ type: 'begin' });

@@ -15,7 +15,7 @@ export interface GrantRole {
   readonly role: RoleName;
 }
 
-/** The permission has made sure that the project exists. */
+/** The permission check has already verified that the project exists. */
 export const grantRole = defineCommand<GrantRole, RoleView>({
   type: 'role.grant',
   version: 1,

@@ -6,14 +6,14 @@ import type { RoleName } from '../role.entity';
 import { projectRole } from '../roles.permissions';
 import { groupRoles } from '../roles.table';
 
-/** Each costs a look at every check of a role in the project. */
+/** Limited because every role check in a project scans its group roles. */
 export const mostGroupRoles = 100;
 
 export interface SetGroupRole {
   readonly projectId: string;
   readonly group: string;
   readonly role: RoleName;
-  /** `new`: the group must have no role yet; `held`: it must have one. */
+  /** `new`: the group must not have a role yet. `held`: it must already have one. */
   readonly when: 'new' | 'held';
 }
 

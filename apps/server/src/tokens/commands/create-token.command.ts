@@ -42,7 +42,8 @@ export const createToken = defineCommand<CreateToken, TokenView>({
 });
 
 /**
- * The audit trail shows the names of tokens, so they are unique per user. A new token may take the name of an expired one.
+ * Prunes the user's old tokens and enforces the limits. Names are unique per user because the audit log shows them, but
+ * a new token may reuse the name of an expired one.
  */
 function makeRoom(state: WritableState, userId: string, name: string, atMs: number): void {
   const held = state.of(tokens);

@@ -6,8 +6,8 @@ export interface NoteTokenUse {
 }
 
 /**
- * Records the day of the entry as the last use of the token. Proposed by each node that sees the token for the first time
- * that day.
+ * Sets each token's last-used date to the entry's date. Proposed by any node that sees a token for the first time that
+ * day.
  */
 export const noteTokenUse = defineCommand<NoteTokenUse, null>({
   type: 'token.note-use',
@@ -26,5 +26,5 @@ export const noteTokenUse = defineCommand<NoteTokenUse, null>({
   audit: () => ({ subject: { type: 'token', id: 'used' }, summary: 'note which tokens were used' }),
 });
 
-/** In UTC. */
+/** Returns the UTC date of a timestamp. */
 export const dayOf = (at: string): string => at.slice(0, 10);

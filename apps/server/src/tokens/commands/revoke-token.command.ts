@@ -8,7 +8,7 @@ export interface RevokeToken {
   readonly tokenId: string;
 }
 
-/** Also by system administrators: a stolen token cannot wait for its user. */
+/** System administrators can revoke any token, because a stolen one must be revocable without its owner. */
 export const revokeToken = defineCommand<RevokeToken, { readonly name: string }>({
   type: 'token.revoke',
   version: 1,

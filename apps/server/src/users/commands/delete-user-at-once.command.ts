@@ -11,7 +11,10 @@ export interface DeleteUser {
   readonly ifMatch: Precondition['ifMatch'];
 }
 
-/** What deletes a user until all members know how to bring one back. Roles, logins and tokens go by cascade. */
+/**
+ * Deletes a user permanently. Used only until all nodes support restoring users. Roles, sessions and tokens are deleted
+ * by cascade.
+ */
 export const deleteUserAtOnce = defineCommand<DeleteUser, null>({
   type: 'user.delete',
   version: 1,

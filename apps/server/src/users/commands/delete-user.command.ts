@@ -8,8 +8,8 @@ import type { DeleteUser } from './delete-user-at-once.command';
 import { deleteUserAtOnce } from './delete-user-at-once.command';
 
 /**
- * Ends logins and tokens of the user, and hides the rest. For a day `restoreUser` brings it back; then `removeUser` takes the
- * rows away. Records of what the user did keep the id.
+ * Soft-deletes a user, and revokes their sessions and API tokens. `restoreUser` can restore them for a day, after which
+ * `removeUser` purges the rows. Records of their actions keep the user ID.
  */
 export const deleteUser = defineCommand<DeleteUser, null>({
   ...deleteUserAtOnce,

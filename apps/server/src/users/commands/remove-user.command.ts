@@ -2,7 +2,10 @@ import { defineCommand, theSystem } from '../../consensus/command';
 import { removeForGood, requireOver } from '../../consensus/deletions/deletion.rules';
 import { users } from '../users.table';
 
-/** Deletes a user who can no longer be brought back, with all roles. Nothing here may name the user: only the id stays. */
+/**
+ * Purges a deleted user and their roles once they can no longer be restored. The audit record must contain only the
+ * user ID, and no personal data.
+ */
 export const removeUser = defineCommand<{ readonly userId: string }, null>({
   type: 'user.remove',
   version: 1,

@@ -14,12 +14,12 @@ export interface ResetPassword {
   readonly nodeId: string;
 }
 
-/** There is no actor, because nobody is logged in: the request comes from the machine of a node. */
+/** Has no actor, because the request comes from a node's machine rather than from a logged-in user. */
 export const resetPassword = defineCommand<ResetPassword, PublicUser>({
   type: 'user.reset-password',
   version: 1,
   since: 2,
-  // The older command needs an actor, so the service names the user concerned.
+  // The older command requires an actor, so the service passes the affected user.
   before: { command: updateUser, payload: ({ userId, passwordHash }) => ({ userId, passwordHash, ifMatch: null }) },
   requires: theSystem,
   apply(state, { userId, passwordHash }, context) {

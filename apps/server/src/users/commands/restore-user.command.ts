@@ -11,11 +11,11 @@ import { users } from '../users.table';
 
 export interface RestoreUser {
   readonly userId: string;
-  /** Left out, it gets the one that it had. */
+  /** Defaults to the user's previous email address. */
   readonly email?: string;
 }
 
-/** Shows a deleted user again, with password and roles. Nothing that was signed in before works again. */
+/** Restores a deleted user with their password and roles. Earlier sessions and tokens stay revoked. */
 export const restoreUser = defineCommand<RestoreUser, PublicUser>({
   type: 'user.restore',
   version: 1,

@@ -9,9 +9,9 @@ export interface UnlinkUser {
 }
 
 /**
- * Turns a suspended SSO user into a password user. It follows a password reset by an administrator, which is the only
- * way back when the account or the whole identity provider is gone. The user may have left, so their API tokens are
- * deleted: no later check would suspend them again.
+ * Turns a suspended SSO user into a password user. This follows a password reset by an administrator, which is the only
+ * way to recover when the SSO account or the identity provider no longer exists. The user's API tokens are deleted,
+ * because the user may have left and no later check would suspend them again.
  */
 export const unlinkUser = defineCommand<UnlinkUser, null>({
   type: 'user.unlink',

@@ -10,14 +10,14 @@ import { revokeSessions } from '../session.rules';
 import { requireActor, selfOrSystemAdmin } from '../users.permissions';
 import { users } from '../users.table';
 
-/** A member that is left out stays as it is. */
+/** Omitted fields are left unchanged. */
 export interface UpdateUser {
   readonly userId: string;
   readonly email?: string;
   readonly name?: string | null;
   readonly isAdmin?: boolean;
   readonly passwordHash?: string;
-  /** The hash that the current password was checked against, when the caller had to give it. */
+  /** The hash that the current password was checked against, if the caller had to provide it. */
   readonly checkedPasswordHash?: string;
   readonly ifMatch: Precondition['ifMatch'];
 }

@@ -18,7 +18,7 @@ export interface CreatePlainWebhook {
 
 export type CreateWebhook = CreatePlainWebhook & LaterSettings;
 
-/** Knows none of the later settings. */
+/** Version 1 of the command, without `format` and `includeEnvironments`. */
 export const createPlainWebhook = defineCommand<CreatePlainWebhook, WebhookRow>({
   type: 'webhook.create',
   version: 1,

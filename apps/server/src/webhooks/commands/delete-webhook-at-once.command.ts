@@ -11,7 +11,7 @@ export interface DeleteWebhook {
   readonly ifMatch: Precondition['ifMatch'];
 }
 
-/** What deletes a webhook until all members know how to bring it back. */
+/** Deletes a webhook permanently. Used only until all nodes support restoring webhooks. */
 export const deleteWebhookAtOnce = defineCommand<DeleteWebhook, null>({
   type: 'webhook.delete',
   version: 1,

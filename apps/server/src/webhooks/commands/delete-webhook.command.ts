@@ -6,7 +6,10 @@ import { webhooks } from '../webhooks.table';
 import type { DeleteWebhook } from './delete-webhook-at-once.command';
 import { deleteWebhookAtOnce } from './delete-webhook-at-once.command';
 
-/** Hides the webhook, so it sends nothing. For a day `restoreWebhook` brings it back; then `removeWebhook` takes its rows away. */
+/**
+ * Soft-deletes a webhook, which stops its deliveries. `restoreWebhook` can restore it for a day, after which
+ * `removeWebhook` purges its rows.
+ */
 export const deleteWebhook = defineCommand<DeleteWebhook, null>({
   ...deleteWebhookAtOnce,
   version: 2,

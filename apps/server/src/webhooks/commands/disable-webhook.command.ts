@@ -15,7 +15,7 @@ const reasons = {
   failing: 'nothing has got through for five days',
 } as const;
 
-/** Proposed by the leader, because of the receiver's responses. */
+/** Proposed by the leader when the receiver is gone or keeps failing. */
 export const disableWebhook = defineCommand<DisableWebhook, null>({
   type: 'webhook.disable',
   version: 1,

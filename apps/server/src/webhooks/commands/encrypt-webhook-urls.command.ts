@@ -4,12 +4,12 @@ import { webhooks } from '../webhooks.table';
 
 export interface EncryptedUrl {
   readonly webhookId: string;
-  /** Of the row that the URL was read from. A webhook that has changed since is skipped. */
+  /** The `modIndex` of the row that the URL was read from. A webhook that has changed since is skipped. */
   readonly modIndex: number;
   readonly url: string;
 }
 
-/** Replaces stored URLs by the same ones, encrypted with the newest key. */
+/** Replaces stored URLs with copies encrypted with the newest key. */
 export const encryptWebhookUrls = defineCommand<
   { readonly items: readonly EncryptedUrl[] },
   { readonly count: number }
@@ -24,7 +24,7 @@ export const encryptWebhookUrls = defineCommand<
       const webhook = state.withDeleted(webhooks).get(webhookId);
       if (webhook?.modIndex !== modIndex) continue;
       state.of(webhooks).put({ ...webhook, url, modIndex: index });
-      // The record of a deletion has a copy of the URL.
+      // The deletion record holds a copy of the URL.
       const deletion = state.of(deletions).get(webhookId);
       if (deletion) state.of(deletions).put({ ...deletion, name: url, modIndex: index });
       count += 1;

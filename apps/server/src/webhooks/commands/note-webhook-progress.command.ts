@@ -5,12 +5,12 @@ import { webhookDeliveries, webhookSenders } from '../webhooks.table';
 
 export interface WebhookProgress {
   readonly webhookId: string;
-  /** Every event up to this log index was sent, or waits for another attempt. */
+  /** Every event up to this log index has been delivered or is waiting for a retry. */
   readonly position: number;
   readonly failingSince: string | null;
-  /** The receiver wants to be left alone until then. */
+  /** The receiver asked for no requests until this time (Retry-After). */
   readonly pausedUntil?: string | null;
-  /** The deliveries that were attempted since the last command. */
+  /** The deliveries attempted since the last command. */
   readonly deliveries: readonly Omit<WebhookDeliveryEntity, 'webhookId' | 'modIndex'>[];
 }
 
@@ -18,7 +18,7 @@ export interface NoteWebhookProgress {
   readonly webhooks: readonly WebhookProgress[];
 }
 
-/** Knows no pauses and no durations. */
+/** Version 1 of the command, without pauses and durations. */
 export const noteWebhookPosition = defineCommand<NoteWebhookProgress, null>({
   type: 'webhook.note-progress',
   version: 1,
@@ -40,9 +40,9 @@ export const noteWebhookPosition = defineCommand<NoteWebhookProgress, null>({
 });
 
 /**
- * Records where the next leader has to continue. A leader that does not know yet that it was replaced may report older
- * attempts. Then something is sent twice, but nothing is lost, because a position never goes back and is stored together
- * with the waiting deliveries below it.
+ * Records where the next leader must continue. A deposed leader may still report older attempts. That can cause
+ * duplicate deliveries but no loss, because the position never decreases and is stored together with the pending
+ * deliveries below it.
  */
 export const noteWebhookProgress = defineCommand<NoteWebhookProgress, null>({
   ...noteWebhookPosition,

@@ -2,10 +2,10 @@ import { defineCommand, theSystem } from '../../consensus/command';
 import { removeForGood, requireOver } from '../../consensus/deletions/deletion.rules';
 import { webhooks } from '../webhooks.table';
 
-/** The result is null if the webhook has gone with its project before. */
+/** Null if the webhook was already purged with its project. */
 type Removal = Readonly<{ projectId: string }> | null;
 
-/** Deletes a webhook that can no longer be brought back, with its secret. */
+/** Purges a deleted webhook and its secret once it can no longer be restored. */
 export const removeWebhook = defineCommand<{ readonly webhookId: string }, Removal>({
   type: 'webhook.remove',
   version: 1,

@@ -15,8 +15,8 @@ export interface RestoreWebhook {
 }
 
 /**
- * Shows a deleted webhook again, with its secret. It begins with the next event: nobody can say which of the last ones got
- * through before the deletion, so what was waiting is dropped.
+ * Restores a deleted webhook with its secret. It resumes with the next event. Pending deliveries are dropped, because
+ * it is unknown which of them succeeded before the deletion.
  */
 export const restoreWebhook = defineCommand<RestoreWebhook, WebhookRow>({
   type: 'webhook.restore',

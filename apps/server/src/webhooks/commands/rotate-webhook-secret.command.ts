@@ -16,11 +16,13 @@ export interface RotateWebhookSecret {
 
 export interface RotatedWebhookSecret {
   readonly webhook: WebhookRow;
-  /** Until then messages are signed with both secrets; null if there was no previous one. */
+  /** Messages are signed with both secrets until this time. Null if there was no previous secret. */
   readonly previousSecretUntil: string | null;
 }
 
-/** A webhook that was restored from a backup has no sender. This creates one, which begins with the next event. */
+/**
+ * A webhook restored from a backup has no sender row. Rotating its secret creates one, starting with the next event.
+ */
 export const rotateWebhookSecret = defineCommand<RotateWebhookSecret, RotatedWebhookSecret>({
   type: 'webhook.rotate-secret',
   version: 1,

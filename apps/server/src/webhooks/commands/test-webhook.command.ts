@@ -11,7 +11,7 @@ export interface TestWebhook {
   readonly webhookId: string;
 }
 
-/** Sent at once and not in turn, because it is for finding out whether the receiver works. */
+/** A test event bypasses the queue, because its purpose is to check whether the receiver works right now. */
 export const testWebhook = defineCommand<TestWebhook, WebhookDeliveryEntity>({
   type: 'webhook.test',
   version: 1,

@@ -10,7 +10,7 @@ import type { LaterSettings } from '../webhook-settings.rules';
 import { putLaterSettings, withoutLaterSettings } from '../webhook-settings.rules';
 import { webhookSenders, webhooks } from '../webhooks.table';
 
-/** A member that is left out stays as it is. */
+/** Omitted fields are left unchanged. */
 export interface UpdatePlainWebhook {
   readonly projectId: string;
   readonly webhookId: string;
@@ -23,7 +23,7 @@ export interface UpdatePlainWebhook {
 
 export type UpdateWebhook = UpdatePlainWebhook & LaterSettings;
 
-/** Knows none of the later settings. */
+/** Version 1 of the command, without `format` and `includeEnvironments`. */
 export const updatePlainWebhook = defineCommand<UpdatePlainWebhook, WebhookRow>({
   type: 'webhook.update',
   version: 1,
@@ -33,7 +33,7 @@ export const updatePlainWebhook = defineCommand<UpdatePlainWebhook, WebhookRow>(
     const webhook = requireWebhook(state, projectId, webhookId);
     checkIfMatch(webhook, ifMatch);
     const sender = state.of(webhookSenders).get(webhookId);
-    // Any change may have fixed the webhook, so the time of its failure starts again.
+    // Any change may have fixed the webhook, so reset its failure timer.
     if (sender) state.of(webhookSenders).put({ ...sender, failingSince: null, modIndex: context.index });
     return state.of(webhooks).put({
       ...webhook,
