@@ -3,10 +3,12 @@ import { defineConfig } from 'vite';
 
 const node = process.env['CONSOLE_NODE'] ?? 'http://127.0.0.1:8080';
 
-/** `npx vite apps/console` serves the sources while they change, and asks the node at CONSOLE_NODE for the rest. */
+/**
+ * `npx vite apps/console` serves the sources with hot reload, and proxies everything else to the node at CONSOLE_NODE.
+ */
 export default defineConfig(({ command }) => ({
   root: fileURLToPath(new URL('.', import.meta.url)),
-  // The node may be served below a path, so the built files name each other relatively.
+  // The node may be served under a path prefix, so the built files use relative URLs.
   base: command === 'build' ? './' : '/console/',
   resolve: {
     alias: { '@config-guardian/values': fileURLToPath(new URL('../../libs/values/src/index.ts', import.meta.url)) },

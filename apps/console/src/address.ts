@@ -1,8 +1,8 @@
-/** Not the address of the page: a path before the console may contain that word too. */
+/** Use the module URL, not the page URL: a proxy's path prefix may also contain the word "console". */
 const own: string = import.meta.url;
 
-/** Where the console is, such as `https://example.com/settings/console/` behind a proxy that serves it below a path. */
+/** Base URL of the console, e.g. `https://example.com/settings/console/` behind a proxy with a path prefix. */
 export const consoleUrl = new URL('..', own);
 
-/** The node that serves it, without a slash at the end. */
+/** Base URL of the node that serves the console, without a trailing slash. */
 export const nodeUrl = new URL('..', consoleUrl).href.replace(/\/$/, '');

@@ -10,7 +10,7 @@ import { queries } from './api/queries';
 import { router } from './router';
 import { cssVariables, theme } from './theme';
 
-// The files of an older build are gone after an update, so an open page has to reload. Drafts survive that.
+// An upgrade removes the previous build's files, so an open page has to reload. Drafts survive the reload.
 addEventListener('vite:preloadError', () => location.reload());
 
 createRoot(document.getElementById('root') as HTMLElement).render(

@@ -1,5 +1,5 @@
-// Only the styles that the console uses, because all of them together are twice as large. Later ones override earlier
-// ones, so they stand in the order of @mantine/core/styles.css.
+// Import only the styles that the console uses; the full set is twice as large. Later files override earlier ones, so
+// keep the order of @mantine/core/styles.css.
 import '@mantine/core/styles/baseline.css';
 import '@mantine/core/styles/default-css-variables.css';
 import '@mantine/core/styles/global.css';

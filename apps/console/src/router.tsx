@@ -56,7 +56,7 @@ const newConfig = createRoute({
   component: lazyRouteComponent(() => import('./screens/new-config/new-config-screen'), 'NewConfigScreen'),
 });
 
-/** Screens that are opened less often are loaded on demand. */
+/** Less frequently used screens are lazy-loaded. */
 const inProject = {
   activity: createRoute({
     getParentRoute: () => project,
@@ -219,10 +219,10 @@ export const router = createRouter({
   defaultPreload: 'intent',
   scrollRestoration: true,
   defaultErrorComponent: Broken,
-  // Over a slow network, the files of a screen take a while.
+  // Loading a screen's code can take a while on a slow network.
   defaultPendingComponent: () => <Skeleton h={320} role="status" aria-label="Loading" />,
   defaultPendingMs: 400,
-  // Within the router, because messages have links.
+  // Inside the router, because notifications contain links.
   InnerWrap: ({ children }) => (
     <>
       {children}

@@ -1,13 +1,13 @@
 import type { CSSVariablesResolver, MantineColorsTuple } from '@mantine/core';
 import { createTheme } from '@mantine/core';
 
-/** Shades with enough contrast for small text, in light and dark. */
+/** The shades have enough contrast for small text in both light and dark mode. */
 export const theme = createTheme({
   primaryColor: 'indigo',
   primaryShade: { light: 8, dark: 8 },
   black: '#1b1f26',
   colors: {
-    // A little blue, as the lines and texts of the light colours are.
+    // Slightly blue, to match the borders and text of the light scheme.
     dark: [
       ...['#e3e6ea', '#b9c1cb', '#a9b4c0', '#7d8793', '#3d444e'],
       ...['#2c3139', '#22262d', '#16181d', '#121418', '#0d0e11'],
@@ -18,7 +18,7 @@ export const theme = createTheme({
   cursorType: 'pointer',
   fontFamily: 'system-ui, "Segoe UI", Roboto, "Noto Sans", "Helvetica Neue", Arial, sans-serif',
   fontFamilyMonospace: 'ui-monospace, "Cascadia Mono", "SF Mono", Menlo, "DejaVu Sans Mono", monospace',
-  // Texts are as large as those of the controls beside them.
+  // Body text is the same size as the text in controls.
   fontSizes: { xs: '0.75rem', sm: '0.875rem', md: '0.875rem' },
   fontWeights: { medium: '500' },
   headings: {
@@ -30,10 +30,10 @@ export const theme = createTheme({
       defaultProps: { centered: true, closeButtonProps: { 'aria-label': 'Close' } },
       styles: { title: { fontSize: '1rem', fontWeight: 600, lineHeight: 1.3 } },
     },
-    // The placeholder takes the focus without being a menu item, which confuses users of screen readers.
+    // The placeholder takes the focus without being a menu item, which confuses screen reader users.
     Menu: { defaultProps: { withInitialFocusPlaceholder: false } },
     Tooltip: { defaultProps: { withArrow: true, openDelay: 300, events: { hover: true, focus: true, touch: false } } },
-    // The title's own colours have too little contrast on the tinted background. The icon keeps them.
+    // The default title colours lack contrast on the tinted background. The icon keeps them.
     Alert: { styles: { title: { color: 'var(--mantine-color-text)' } } },
     Anchor: { defaultProps: { underline: 'hover' } },
   },

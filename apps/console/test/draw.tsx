@@ -8,7 +8,8 @@ import type { ReactNode } from 'react';
 import type { User } from '../src/api/login';
 import { login } from '../src/api/login';
 
-// As in a browser, what a page loads changes it at any time: tests wait for what they look for, on a busy machine too.
+// As in a real browser, the page updates whenever data loads. Tests wait for what they expect, with a timeout that
+// suits a busy machine.
 beforeAll(() => {
   Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: false });
   configure({ asyncUtilTimeout: 60_000 });
@@ -16,9 +17,9 @@ beforeAll(() => {
 
 type Drawn = RenderResult & { readonly user: UserEvent };
 
-/** Draws a part of a page for a user who is logged in, without animations. */
+/** Renders a component for a signed-in user, without animations. */
 export function draw(part: ReactNode): Drawn {
-  login.state.set({ is: 'in', user: { id: 'ada' } as User, accessToken: 'token', validUntil: Infinity });
+  login.state.set({ is: 'signedIn', user: { id: 'ada' } as User, accessToken: 'token', validUntil: Infinity });
   const queries = new QueryClient({ defaultOptions: { queries: { retry: false } } });
   const page = render(
     <MantineProvider env="test">
@@ -28,7 +29,7 @@ export function draw(part: ReactNode): Drawn {
   return { ...page, user: userEvent.setup() };
 }
 
-/** Stands for the node: answers each request by method and path, such as `GET /v1/projects`. */
+/** Mocks the node: responds to each request by method and path, e.g. `GET /v1/projects`. */
 export function answer(answers: Readonly<Record<string, unknown>>): void {
   jest.spyOn(globalThis, 'fetch').mockImplementation((url, { method = 'GET' } = {}) => {
     const name = `${method} ${String(url).replace(/^.*?(?=\/v1\/)/, '')}`;

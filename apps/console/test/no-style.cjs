@@ -1,1 +1,1 @@
-// Stands for the style sheets that components import.
+// Stub for the style sheets that components import.

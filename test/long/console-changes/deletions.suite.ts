@@ -56,7 +56,7 @@ describeConsole('what is deleted in the console', () => {
       await user.open(`/projects/${production.id}/environments`);
       await button('Delete production').click();
       await page.getByRole('dialog').getByText('1 instance runs it').waitFor();
-      const colour = await page.evaluate(`getComputedStyle(document.querySelector('[role=dialog] .wrong')).color`);
+      const colour = await page.evaluate(`getComputedStyle(document.querySelector('[role=dialog] .error')).color`);
       expect(colour).toBe('rgb(201, 42, 42)');
       expect(await user.hindrancesEverywhere()).toEqual([]);
       await page.getByLabel('Type production to delete it').fill('production');

@@ -7,13 +7,13 @@ import { filteredPages } from './queries';
 export type Activity = Shapes['ActivityDto'];
 
 export interface ActivityFilter {
-  /** A project with its environments, or one environment. Without it everything that the reader sees. */
+  /** A project (including its environments) or a single environment. Defaults to everything the user can see. */
   readonly projectId: string | undefined;
   readonly actorId: string | undefined;
   readonly last: Span | undefined;
 }
 
-/** What happened, newest first. */
+/** The activity feed, newest first. */
 export const activity = ({ projectId, actorId, last }: ActivityFilter) =>
   filteredPages(['activity', { projectId, actorId, last }], (cursor, signal) => {
     const query = {

@@ -1,6 +1,6 @@
 import { changedKeys } from './changed-keys';
 
-it('finds the keys whatever the contents are, and wherever the stream was cut', async () => {
+it('extracts the keys regardless of content and chunk boundaries', async () => {
   const events = [
     { key: 'one', version: 1, content: { key: 'not this', text: 'a\u2028data: b\u2029\u0085c' } },
     [

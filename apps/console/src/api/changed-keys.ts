@@ -1,4 +1,4 @@
-/** Yields the keys of the configs in each event of a stream. */
+/** Yields the config keys in each event of a watch stream. */
 export async function* changedKeys(body: ReadableStream<Uint8Array>): AsyncGenerator<readonly string[]> {
   const reader = body
     .pipeThrough<string>(new TextDecoderStream() as ReadableWritablePair<string, Uint8Array>)
@@ -7,14 +7,14 @@ export async function* changedKeys(body: ReadableStream<Uint8Array>): AsyncGener
   for (;;) {
     const { done, value } = await reader.read();
     if (done) return;
-    // Only a line feed ends a line. JSON may contain what regular expressions take for one, such as U+2028.
+    // Split on LF only. JSON may contain characters that regular expressions treat as line breaks, such as U+2028.
     const lines = (rest + value).split('\n');
     rest = lines.pop() ?? '';
     for (const line of lines) if (line.startsWith('data: ')) yield keysOf(line.slice('data: '.length));
   }
 }
 
-/** Contents are skipped: they may be large, and contain a member `key` themselves. */
+/** Ignores the contents, which may have a `key` field of their own. */
 function keysOf(data: string): readonly string[] {
   const told = JSON.parse(data) as
     | { readonly key?: string; readonly items?: readonly { key: string }[] }

@@ -8,14 +8,14 @@ import { hasCode, problemOf, unreachable } from './problem';
 
 export type Shapes = components['schemas'];
 
-/** A response whose JSON keeps the texts of stored values. */
+/** A response whose `json()` preserves the exact source text of stored values. */
 class ExactResponse extends Response {
   override async json(): Promise<unknown> {
     return readJson(await this.text());
   }
 }
 
-/** Reports a response that breaks off like a missing one, because the outcome is unknown in both cases. */
+/** Treats a truncated response like no response: the outcome is unknown in both cases. */
 const lost =
   (signal: AbortSignal) =>
   (error: unknown): Promise<never> =>
@@ -23,7 +23,7 @@ const lost =
 
 async function send(request: Request): Promise<Response> {
   const { method, headers, signal } = request;
-  // Read completely, because sending a stream would need HTTP/2.
+  // Buffer the body, because streaming a request requires HTTP/2.
   const body = method === 'GET' ? undefined : await request.text();
   for (let attempt = 1; ; attempt++) {
     const accessToken = await login.accessToken();
@@ -35,8 +35,8 @@ async function send(request: Request): Promise<Response> {
 }
 
 /**
- * Whether the 401 is about a password in the body and not about the token. Then the request must not be repeated, because
- * each attempt counts against the user.
+ * Whether the 401 is for a password in the body rather than for the access token. Such a request must not be retried,
+ * because every attempt counts as a failed login.
  */
 async function isAboutPassword(answer: Response): Promise<boolean> {
   const body: unknown = await answer
@@ -46,9 +46,9 @@ async function isAboutPassword(answer: Response): Promise<boolean> {
   return hasCode(problemOf(answer, body), 'invalid-credentials');
 }
 
-/** While the node has no majority, asks for its own state, which it still returns. */
+/** Requests a local read while the node has no quorum, since it can still serve those. */
 function withFreshness({ method, url }: Request): string {
-  if (method !== 'GET' || health.get().is !== 'alone') return url;
+  if (method !== 'GET' || health.get().is !== 'noQuorum') return url;
   return `${url}${url.includes('?') ? '&' : '?'}consistency=local`;
 }
 
@@ -62,18 +62,18 @@ async function exactly(request: Request): Promise<Response> {
   return new ExactResponse(text, { status: answer.status, headers });
 }
 
-/** The public API, typed by its OpenAPI document. */
+/** The public API client, typed from the OpenAPI document. */
 export const api = createClient<paths>({
   baseUrl: nodeUrl,
-  // A function of one parameter, because openapi-fetch also passes the headers.
+  // Wrapped because openapi-fetch passes the headers as a second argument.
   bodySerializer: (body: unknown) => writeJson(body),
   fetch: exactly,
 });
 
-/** Opens a response that is read while it arrives: a stream or a file. */
+/** Opens a streaming response: a watch stream or a file download. */
 export const openStream = (path: string, signal: AbortSignal): Promise<Response> => ask(path, { signal });
 
-/** For a question that has the same answer at several routes. */
+/** Untyped request, for responses that have the same shape on several routes. */
 export const askFor = async <Answer>(path: string, init: RequestInit): Promise<Answer> =>
   (await (await ask(path, init)).json()) as Answer;
 
@@ -89,7 +89,7 @@ interface Answer<Data> {
   readonly response: Response;
 }
 
-/** Returns the body of a successful response. Throws a `Problem` for any other. */
+/** Returns the body of a successful response, or throws a `Problem`. */
 export async function dataOf<Data>(answer: Promise<Answer<Data>>): Promise<Data> {
   const { data, error, response } = await answer;
   if (!response.ok) throw problemOf(response, error);

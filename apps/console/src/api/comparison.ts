@@ -4,9 +4,9 @@ import { pages } from './queries';
 
 export type Compared = Shapes['ComparedConfigDto'];
 
-/** What differs between two places, or between a moment and now. The left side may be `ID@TIME`. */
+/** The differences between two projects, or between a point in time and now. `left` may be `ID@TIME`. */
 export const comparison = (left: string, right: string) =>
-  // Named so that it is read again after a change there.
+  // Keyed under the right-hand project, so that a change there invalidates it.
   pages(['project', right, 'configs', 'comparison', left], (cursor, signal) => {
     const query = { left, right, differing: true, limit: 50, cursor };
     return dataOf(api.GET('/v1/compare', { params: { query }, signal }));

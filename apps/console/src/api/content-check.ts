@@ -6,7 +6,7 @@ import { api, dataOf } from './client';
 export type ContentError = Shapes['ContentErrorDto'];
 export type ContentCheck = (text: string, signal: AbortSignal) => Promise<readonly ContentError[]>;
 
-/** Converts pointers into the request to pointers into the content, which form and editor need. */
+/** Makes error pointers relative to the content instead of the request body, as the form and editor expect. */
 const inContent = ({ errors }: Shapes['VerdictDto']): readonly ContentError[] =>
   errors.map((error) => ({ ...error, pointer: error.pointer.replace(/^\/content/, '') }));
 
@@ -17,7 +17,10 @@ export const checkConfig =
     return inContent(await dataOf(api.POST('/v1/projects/{projectId}/configs/{key}/validate', options)));
   };
 
-/** A schema knows no project and so no secrets: a text stands for each, and what is said of that does not count. */
+/**
+ * A schema has no project, so secret references cannot be resolved. They are replaced with placeholder strings, and
+ * errors at those paths are ignored.
+ */
 export const checkBySchema =
   (schemaId: string): ContentCheck =>
   async (text, signal) => {

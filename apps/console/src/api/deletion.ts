@@ -5,18 +5,18 @@ import { pages } from './queries';
 
 export type DeletionPreview = Shapes['DeletionPreviewDto'];
 
-/** What a deletion would take away, by the path of what would be deleted. Asked anew each time. */
+/** Previews what deleting the resource at `path` would remove. Never cached. */
 export const deletionPreview = (path: string) =>
   queryOptions({
     queryKey: ['deletion', path],
     staleTime: 0,
     gcTime: 0,
-    // A node of an older release does not know `dryRun`. With a version that nothing has, it deletes nothing either.
+    // Older nodes do not support `dryRun`. The precondition on version 0 never matches, so they delete nothing either.
     queryFn: ({ signal }) =>
       askFor<DeletionPreview>(`${path}?dryRun=true`, { method: 'DELETE', headers: { 'If-Match': '"0"' }, signal }),
   });
 
-/** The deleted projects that the user may bring back. */
+/** The deleted projects that the user can restore. */
 export const deletedProjects = () =>
   pages(['projects', { deleted: true }], (cursor, signal) =>
     dataOf(api.GET('/v1/projects', { params: { query: { limit: 100, cursor, deleted: true } }, signal })),
@@ -28,7 +28,7 @@ export const deletedConfigs = (projectId: string) =>
     return dataOf(api.GET('/v1/projects/{projectId}/configs', { params, signal }));
   });
 
-/** Only for system administrators. */
+/** System administrators only. */
 export const deletedSchemas = () =>
   pages(['schemas', { deleted: true }], (cursor, signal) =>
     dataOf(api.GET('/v1/schemas', { params: { query: { limit: 100, cursor, deleted: true } }, signal })),

@@ -8,27 +8,27 @@ export type User = components['schemas']['UserDto'];
 
 export type LoginState =
   | { readonly is: 'starting' }
-  /** `lastUser` had a login in this tab, which has ended. */
-  | { readonly is: 'out'; readonly lastUser?: User }
-  /** The user has signed out in another tab. The drafts of this one wait for the same user. */
-  | { readonly is: 'left' }
+  /** `lastUser` is the user whose session in this tab has expired. */
+  | { readonly is: 'signedOut'; readonly lastUser?: User }
+  /** The user signed out in another tab. This tab keeps its drafts in case the same user signs in again. */
+  | { readonly is: 'signedOutElsewhere' }
   | {
-      readonly is: 'in';
+      readonly is: 'signedIn';
       readonly user: User;
       readonly accessToken: string;
       readonly validUntil: number;
-      /** Whether the user signs in with the company's account, and so may know no password. */
+      /** Whether the user signs in with SSO, and so may have no password. */
       readonly hasAccount?: boolean;
       /** When to renew the session through the identity provider; set only if that issues no refresh token. */
       readonly renewAt?: number;
       /** For admins: the number of active users without a refresh token. */
       readonly shortSessions?: number;
     }
-  /** The browser or the node does not allow a login here. */
+  /** The browser or the node does not allow signing in at this URL. */
   | { readonly is: 'refused'; readonly reason: string };
-type LoggedIn = Extract<LoginState, { is: 'in' }>;
+type LoggedIn = Extract<LoginState, { is: 'signedIn' }>;
 
-/** Where people have the account that they sign in with, unless they use a password. */
+/** The identity provider for SSO. */
 export interface Provider {
   readonly name: string;
   readonly passwords: 'everybody' | 'administrators';
@@ -44,32 +44,32 @@ interface SessionAnswer {
   readonly shortSessions?: number;
 }
 
-/** A token is renewed when it is valid for less than this, so that none expires on its way. */
+/** Renew a token this long before it expires, so that it cannot expire in flight. */
 const marginMs = 30_000;
 
-/** The user whose drafts are in this tab. Drafts survive a reload and the end of a login. */
+/** Storage key for the user who owns this tab's drafts. Drafts survive a reload and session expiry. */
 const ownerName = 'owner';
 
-/** Set while somebody signs in at the provider, which this page does not see. Tabs share it. */
+/** Storage key, shared by all tabs, that is set while the user is signing in at the identity provider. */
 const leavingName = `leaving ${consoleUrl.pathname}`;
 
-/** What a tab tells the others: who has signed in, or null after a sign-out. */
+/** Broadcast to the other tabs: the user who signed in, or null after a sign-out. */
 type News = Pick<User, 'id'> | null;
 
 /**
- * The login of this browser. The access token is only in memory; the login itself is in a cookie that scripts cannot read,
- * and that all tabs share.
+ * The browser's session. The access token is kept in memory only; the session is in an HttpOnly cookie shared by all
+ * tabs.
  */
 class Login {
   readonly state = new Subject<LoginState>({ is: 'starting' });
-  /** Undefined where everybody uses a password. */
+  /** Undefined if SSO is not configured. */
   readonly provider = new Subject<Provider | undefined>(undefined);
   #renewing: Promise<void> | undefined;
-  /** Whether the user has done something since the last renewal: an open page alone does not extend a login. */
+  /** Whether the user has been active since the last renewal. An idle page does not extend the session. */
   #hasActed = false;
-  /** Counts what other tabs have told. An answer that was asked for before that is outdated. */
+  /** Counts messages from other tabs. A response to a request sent before the latest message is stale. */
   #news = 0;
-  /** Nodes below other paths of the same host have logins of their own. */
+  /** Scoped by path, because nodes under other path prefixes on the same host have separate sessions. */
   readonly #otherTabs = new BroadcastChannel(`login at ${consoleUrl.pathname}`);
 
   constructor() {
@@ -78,12 +78,12 @@ class Login {
     this.#otherTabs.onmessage = ({ data }: MessageEvent<News>) => this.#onNews(data);
   }
 
-  /** Finds out whether this browser is logged in. */
+  /** Checks whether this browser has a session. */
   async start(): Promise<void> {
-    const news = this.#news;
+    const seen = this.#news;
     try {
       const answer = await this.#ask('GET');
-      if (news !== this.#news) return;
+      if (seen !== this.#news) return;
       if (answer.user && localStorage.getItem(leavingName) !== null) {
         localStorage.removeItem(leavingName);
         this.#notifyOtherTabs(answer.user);
@@ -102,10 +102,10 @@ class Login {
     this.#applySession(answer);
   }
 
-  /** Somebody goes to the provider. Whichever tab they come back to tells the others. */
+  /** Call before redirecting to the identity provider. The tab that the user returns to notifies the others. */
   readonly leave = (): void => localStorage.setItem(leavingName, 'yes');
 
-  /** Lets the company's account sign in as the user who has this password. Returns the path where the browser goes on. */
+  /** Links the SSO identity to the user with this password. Returns the path to redirect to. */
   async link(password: string): Promise<string> {
     const { next } = await this.#ask<{ readonly next: string }>('POST', { password }, '/link');
     return next;
@@ -117,9 +117,9 @@ class Login {
     this.#forget();
   }
 
-  /** Deletes the drafts and the cached data of the last user. */
+  /** Clears the previous user's drafts and cached data. */
   #forget(): void {
-    this.state.set({ is: 'out' });
+    this.state.set({ is: 'signedOut' });
     sessionStorage.clear();
     location.assign(consoleUrl);
   }
@@ -128,41 +128,42 @@ class Login {
     this.#otherTabs.postMessage(news && { id: news.id });
   }
 
-  /** No tab goes on as somebody who has signed out in another, or in whose place somebody else has signed in. */
+  /** Stops this tab from acting as a user who signed out, or was replaced by another user, in a different tab. */
   #onNews(news: News): void {
     const state = this.state.get();
     if (state.is === 'refused') return;
     this.#news++;
     if (news === null) {
-      if (state.is !== 'out' || state.lastUser) this.state.set({ is: 'left' });
-    } else if (state.is !== 'in' || state.user.id !== news.id) {
-      // Nothing is sent for the former user while this tab finds out who is there. For the same user, the page stays as it is.
-      if (state.is !== 'out' || state.lastUser?.id !== news.id) this.state.set({ is: 'left' });
+      if (state.is !== 'signedOut' || state.lastUser) this.state.set({ is: 'signedOutElsewhere' });
+    } else if (state.is !== 'signedIn' || state.user.id !== news.id) {
+      // Pause the previous user's requests until the session has been reloaded. If the user is the same, leave the page
+      // as it is.
+      if (state.is !== 'signedOut' || state.lastUser?.id !== news.id) this.state.set({ is: 'signedOutElsewhere' });
       void this.start().catch(() => undefined);
     }
   }
 
-  /** Waits while nobody is logged in, so that requests continue after the login. */
+  /** Waits while signed out, so that pending requests resume after sign-in. */
   async accessToken(): Promise<string> {
     for (;;) {
-      const { accessToken, validUntil } = await this.state.until((state): state is LoggedIn => state.is === 'in');
+      const { accessToken, validUntil } = await this.state.until((state): state is LoggedIn => state.is === 'signedIn');
       if (Date.now() < validUntil - marginMs) return accessToken;
       await this.#renew();
     }
   }
 
-  /** The node no longer accepts this token. */
+  /** Renews an access token that the node has rejected. */
   async refuse(accessToken: string): Promise<void> {
     const state = this.state.get();
-    if (state.is === 'in' && state.accessToken === accessToken) await this.#renew();
+    if (state.is === 'signedIn' && state.accessToken === accessToken) await this.#renew();
   }
 
   #renew(): Promise<void> {
-    // A node without a majority cannot extend a login, but accepts those that it knows.
-    const mayWrite = this.#hasActed && health.get().is !== 'alone';
-    const news = this.#news;
+    // A node without a quorum cannot extend a session, but still accepts existing ones.
+    const mayWrite = this.#hasActed && health.get().is !== 'noQuorum';
+    const seen = this.#news;
     this.#renewing ??= this.#ask(mayWrite ? 'PUT' : 'GET')
-      .then((answer) => void (news === this.#news && this.#applySession(answer)))
+      .then((answer) => void (seen === this.#news && this.#applySession(answer)))
       .finally(() => (this.#renewing = undefined));
     return this.#renewing;
   }
@@ -173,17 +174,17 @@ class Login {
     const before = this.state.get();
     this.#hasActed = false;
     if (user) {
-      // Another tab may have signed in another user. Requests in progress belong to the previous one.
+      // A different user may have signed in from another tab. Pending requests belong to the previous user.
       const owner = sessionStorage.getItem(ownerName);
       if (owner !== null && owner !== user.id) return this.#forget();
       sessionStorage.setItem(ownerName, user.id);
-      // Short-lived tokens are renewed in the last fifth of their time, and not immediately.
+      // Renew short-lived tokens in the last fifth of their lifetime, rather than immediately.
       const validUntil = Date.now() + Math.max(expiresIn * 1000, marginMs + expiresIn * 800);
       const renewAt = renewIn === undefined ? undefined : Date.now() + renewIn * 1000;
-      this.state.set({ is: 'in', user, accessToken, validUntil, hasAccount, renewAt, shortSessions });
-    } else if (before.is !== 'left') {
-      const lastUser = before.is === 'in' ? before.user : before.is === 'out' ? before.lastUser : undefined;
-      this.state.set({ is: 'out', lastUser });
+      this.state.set({ is: 'signedIn', user, accessToken, validUntil, hasAccount, renewAt, shortSessions });
+    } else if (before.is !== 'signedOutElsewhere') {
+      const lastUser = before.is === 'signedIn' ? before.user : before.is === 'signedOut' ? before.lastUser : undefined;
+      this.state.set({ is: 'signedOut', lastUser });
     }
   }
 
@@ -194,7 +195,7 @@ class Login {
   ): Promise<Answer> {
     const init = {
       method,
-      // Safari keeps another kind of cookie over plain HTTP, which is allowed only on the machine of the node.
+      // Safari needs a different kind of cookie over plain HTTP, which is allowed only on the node's own machine.
       headers: { 'X-Page-Protocol': location.protocol, ...(body && { 'Content-Type': 'application/json' }) },
       ...(body && { body: JSON.stringify(body) }),
     };

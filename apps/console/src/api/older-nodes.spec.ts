@@ -11,13 +11,13 @@ const refusing = (code: string) => {
   return { asked, ask };
 };
 
-it('a node that does not know a parameter is asked without it', async () => {
+it('retries without a parameter that the node does not support', async () => {
   const { asked, ask } = refusing('validation-failed');
   expect(await withNewer({ changes: 'true' }, ask)).toBe('the rest');
   expect(asked).toEqual([{ changes: 'true' }, {}]);
 });
 
-it('any other refusal counts', async () => {
+it('rethrows any other error', async () => {
   const { asked, ask } = refusing('forbidden');
   await expect(withNewer({ changes: 'true' }, ask)).rejects.toThrow('No.');
   expect(asked).toHaveLength(1);

@@ -1,6 +1,6 @@
 import { hasCode } from './problem';
 
-/** While a cluster is upgraded, a node of an older release refuses newer parameters, and is asked without them. */
+/** During a rolling upgrade, an older node rejects parameters it does not know. Retries the request without them. */
 export const withNewer = <Parameters extends object, Answer>(
   newer: Parameters,
   ask: (known: Partial<Parameters>) => Promise<Answer>,

@@ -3,7 +3,7 @@ import { api, dataOf } from './client';
 
 type ResolveName = (name: string | null) => void;
 
-/** Who is asked for next. A list names many people at once, so that they are asked for together. */
+/** Pending lookups by user ID. A list shows many users, so their lookups are batched. */
 let asked = new Map<string, ResolveName[]>();
 const atOnce = 100;
 
@@ -11,7 +11,7 @@ async function answer(all: ReadonlyMap<string, readonly ResolveName[]>): Promise
   const ids = [...all.keys()];
   for (let from = 0; from < ids.length; from += atOnce) {
     const some = ids.slice(from, from + atOnce);
-    // Without an answer, people are shown by their addresses as before.
+    // If the lookup fails, users are shown by email address.
     const found = await dataOf(api.GET('/v1/people', { params: { query: { ids: some.join() } } })).catch(
       () => undefined,
     );
@@ -32,6 +32,6 @@ function ask(userId: string): Promise<string | null> {
   });
 }
 
-/** What the company's account calls a user; null if it says nothing that the reader may know. */
+/** A user's display name from the identity provider, or null if there is none that the caller may see. */
 export const accountName = (userId: string) =>
   queryOptions({ queryKey: ['person', userId], staleTime: 10 * 60_000, queryFn: () => ask(userId) });

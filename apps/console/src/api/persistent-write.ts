@@ -2,14 +2,14 @@ import { Problem } from './problem';
 
 const patienceMs = 60_000;
 
-/** An Idempotency-Key: the node executes a change with the same key only once. */
+/** The node applies writes with the same Idempotency-Key only once. */
 export const createIdempotencyKey = (): string => crypto.randomUUID();
 
 const wait = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
 /**
- * Sends a change again with the same key until its outcome is known: after a lost connection, a change of the leader, or an
- * answer that came too late.
+ * Retries a write with the same idempotency key until its outcome is known, e.g. after a lost connection, a leader
+ * change or a timeout.
  */
 export async function persistently<Result>(
   write: (headers: { readonly 'Idempotency-Key': string }) => Promise<Result>,

@@ -3,7 +3,7 @@ import type { components } from './api-types';
 export type ProblemDocument = components['schemas']['ProblemDto'];
 export type InputError = components['schemas']['InputErrorDto'];
 
-/** A failed request: refused by the node, or lost on the way. The message is for people. */
+/** A failed request: rejected by the node or lost in transit. The message can be shown to users. */
 export class Problem extends Error {
   constructor(
     readonly code: string,
@@ -16,16 +16,16 @@ export class Problem extends Error {
     this.name = 'Problem';
   }
 
-  /** Whether the same request may succeed later. It may have been executed already. */
+  /** Whether a retry may succeed. The request may already have been applied. */
   get isTemporary(): boolean {
-    // Only somebody who runs the node can give it the key.
+    // Retrying does not help: an operator has to give the node the encryption key.
     if (this.code === 'secrets-key-missing') return false;
     return this.code === 'unreachable' || this.status === 503 || this.status === 504 || this.status === 429;
   }
 }
 
 export const unreachable = (): Problem =>
-  new Problem('unreachable', 'The node does not answer. Nothing that you typed is lost.');
+  new Problem('unreachable', 'The node is not responding. Your edits are not lost.');
 
 export function problemOf({ status, headers }: Response, body: unknown): Problem {
   const retryAfterMs = Number(headers.get('Retry-After') ?? 1) * 1000 || 1_000;
@@ -33,13 +33,7 @@ export function problemOf({ status, headers }: Response, body: unknown): Problem
     const document = body as ProblemDocument;
     return new Problem(document.code, document.detail || document.title, status, document, retryAfterMs);
   }
-  return new Problem(
-    'unexpected',
-    `The answer has the status ${status} and says nothing more.`,
-    status,
-    undefined,
-    retryAfterMs,
-  );
+  return new Problem('unexpected', `The request failed with HTTP ${status}.`, status, undefined, retryAfterMs);
 }
 
 export const hasCode = (error: unknown, ...codes: readonly string[]): error is Problem =>

@@ -6,8 +6,8 @@ import { queries } from './queries';
 const pauseMs = 3_000;
 
 /**
- * Watches the configs of a project while the page is visible, and reads changed ones again. Browsers open at most six
- * connections to a node over all tabs, so a hidden tab keeps none.
+ * Watches a project's configs while the page is visible, and refetches the ones that change. Browsers allow only six
+ * connections per host across all tabs, so a hidden tab closes its stream.
  */
 export function followProject(projectId: string): () => void {
   let stream: AbortController | undefined;
@@ -22,11 +22,11 @@ export function followProject(projectId: string): () => void {
     const own = (stream = new AbortController());
     try {
       const { body } = await openStream(`/v1/projects/${projectId}/watch`, own.signal);
-      // Data from before may be older than the start of the stream.
+      // Cached data may predate the start of the stream.
       drop(projectId);
       if (body) for await (const changed of changedKeys(body)) drop(projectId, changed);
     } catch {
-      // The header says what is wrong with the node; this only tries again.
+      // The page header already reports node problems, so just retry.
     }
     if (!own.signal.aborted) timer = setTimeout(() => void follow(), pauseMs);
   };
@@ -48,13 +48,13 @@ function drop(projectId: string, keys?: readonly string[]): void {
     return kind === 'configs' || kind === 'revisions' || kind === 'changesets' || kind === 'secrets';
   };
   const queryKey = ['project', projectId];
-  // Cancels running first reads too: they may have been answered before the change.
+  // Also cancel initial fetches in flight: their responses may predate the change.
   const isFirst = (query: Query): boolean => query.state.data === undefined && isAbout(query);
   void queries
     .cancelQueries({ queryKey, fetchStatus: 'fetching', predicate: isFirst })
     .then(() => queries.invalidateQueries({ queryKey, predicate: isAbout }));
   void queries.invalidateQueries({ queryKey: ['activity'] });
   void queries.invalidateQueries({ queryKey: ['found'] });
-  // A request may have been published, or be behind now.
+  // A change request may have been published or become outdated.
   void queries.invalidateQueries({ queryKey: ['requests'] });
 }

@@ -6,8 +6,8 @@ import { withNewer } from './older-nodes';
 import { Problem } from './problem';
 
 /**
- * The cached answers of the node. Keys of data about a project begin with `['project', id]`, so that a change in the
- * project can invalidate them.
+ * The response cache. Query keys for a project's data start with `['project', id]`, so that a change to the project can
+ * invalidate them all.
  */
 export const queries = new QueryClient({
   defaultOptions: {
@@ -29,7 +29,7 @@ interface Page<Item> {
 const itemsOf = <Item>({ pages: read }: InfiniteData<Page<Item>>): readonly Item[] =>
   read.flatMap(({ items }) => items);
 
-/** A list that is read page by page. Its data are the items of all pages so far. */
+/** A paginated list. Its data is the items of all pages loaded so far. */
 export const pages = <Item>(
   queryKey: QueryKey,
   read: (cursor: string | undefined, signal: AbortSignal) => Promise<Page<Item>>,
@@ -42,14 +42,14 @@ export const pages = <Item>(
     select: itemsOf<Item>,
   });
 
-/** A list whose key ends in a filter. The previous items stay visible until those for a new filter arrive. */
+/** A paginated list whose key ends with a filter. The previous items stay visible while a new filter loads. */
 export const filteredPages = <Item>(...[queryKey, read]: Parameters<typeof pages<Item>>) => ({
   ...pages(queryKey, read),
   placeholderData: (before: InfiniteData<Page<Item>, string | undefined> | undefined, query?: { queryKey: QueryKey }) =>
     query && hashKey(query.queryKey.slice(0, -1)) === hashKey(queryKey.slice(0, -1)) ? before : undefined,
 });
 
-/** Reads all pages of a list that is never long. */
+/** Fetches all pages of a list that is known to be short. */
 export async function every<Item>(read: (cursor: string | undefined) => Promise<Page<Item>>): Promise<readonly Item[]> {
   const items: Item[] = [];
   let cursor: string | null | undefined;
@@ -239,7 +239,7 @@ export interface AuditFilter {
   readonly projectId?: string;
   readonly include?: 'environments';
   readonly configKey?: string;
-  /** An e-mail address. */
+  /** An email address. */
   readonly actorId?: string;
   readonly command?: string;
   readonly since?: string;
@@ -267,7 +267,7 @@ export const users = (q = '') =>
     dataOf(api.GET('/v1/users', { params: { query: { ...byName, limit: 100, cursor, ...(q && { q }) } }, signal })),
   );
 
-/** The last change in each of these projects and their environments. The node accepts at most 200 of them. */
+/** The latest change in each of these projects and their environments. The node accepts at most 200 IDs. */
 export const lastChanges = (projectIds: readonly string[]) =>
   queryOptions({
     queryKey: ['last changes', projectIds],

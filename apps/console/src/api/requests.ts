@@ -4,7 +4,7 @@ import { api, dataOf } from './client';
 import type { persistently } from './persistent-write';
 import { filteredPages, queries } from './queries';
 
-/** A change that waits for approvals, for a time, or for both. */
+/** A change that is waiting for approval, for its scheduled time, or both. */
 export type ChangeRequest = Shapes['RequestDto'];
 export type WholeRequest = Shapes['RequestWithChangesDto'];
 export type WantedItem = Shapes['ChangesetItemRequestDto'];
@@ -13,7 +13,7 @@ export type State = ChangeRequest['state'];
 
 type Header = Parameters<Parameters<typeof persistently>[0]>[0];
 
-/** Nobody is told when others leave or approve a request, so the page asks now and then while it is visible. */
+/** There is no push notification when others open or approve a change request, so poll while the page is visible. */
 const everyMs = 30_000;
 const whileReadingMs = 15_000;
 const closed: readonly (State | undefined)[] = ['published', 'ended', 'withdrawn'];
@@ -25,7 +25,7 @@ export const protection = (projectId: string) =>
       dataOf(api.GET('/v1/projects/{projectId}/protection', { params: { path: { projectId } }, signal })),
   });
 
-/** Those that the user has to do something about, in all projects. */
+/** The change requests that need the user's attention, across all projects. */
 export const waitingRequests = () =>
   queryOptions({
     queryKey: ['requests', 'waiting'],
@@ -65,7 +65,7 @@ export type Decision = 'approve' | 'reject' | 'withdraw' | 'update' | 'publish' 
 
 interface Decided {
   readonly decision: Decision;
-  /** Of what the user has read. */
+  /** Hash of the version that the user reviewed. */
   readonly hash: string;
   readonly note?: string;
 }
@@ -78,7 +78,7 @@ export function decideRequest(requestId: string, { decision, hash, note }: Decid
   return dataOf(api.POST(`/v1/requests/{requestId}/${decision}`, { params, body: { hash, ...why } }));
 }
 
-/** Shows the request as it is now on all screens, with the configs that it may have changed. */
+/** Updates the change request in the cache, and invalidates the configs that it may have changed. */
 export function spreadRequest(changed: WholeRequest): void {
   queries.setQueryData(request(changed.id).queryKey, changed);
   void queries.invalidateQueries({ queryKey: ['requests'] });

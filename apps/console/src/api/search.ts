@@ -4,10 +4,10 @@ import { filteredPages } from './queries';
 
 const byWords = { match: 'words' } as const;
 
-/** More than are shown, because those with the words in their keys are the best. */
+/** Fetch more results than are shown, because key matches rank highest. */
 const atOnce = 50;
 
-/** Finds words in the configs of all projects, production first: in their keys and values, or only in their keys. */
+/** Searches the configs of all projects by key and value, or by key only. Production results come first. */
 export const found = (q: string, within?: 'key') =>
   queryOptions({
     queryKey: ['found', q, within],
@@ -17,7 +17,7 @@ export const found = (q: string, within?: 'key') =>
     },
   });
 
-/** The same, page by page. */
+/** The same search, paginated. */
 export const everyFound = (q: string) =>
   filteredPages(['found', 'pages', q], (cursor, signal) =>
     dataOf(api.GET('/v1/configs', { params: { query: { q, limit: atOnce, cursor, ...byWords } }, signal })),

@@ -4,7 +4,7 @@ import { api, dataOf } from './client';
 import { every, queries } from './queries';
 import { useChange } from './use-change';
 
-/** What is known of a secret. Nobody gets its value here. */
+/** A secret's metadata. The console never receives its value. */
 export type Secret = Shapes['SecretDto'];
 
 export const secrets = (projectId: string) =>
@@ -20,11 +20,11 @@ export const secrets = (projectId: string) =>
 interface NewValue {
   readonly name: string;
   readonly value: string;
-  /** Of the value that this one replaces; 0 if there is none. */
+  /** The version being replaced, or 0 for a new secret. */
   readonly expectedVersion: number;
 }
 
-/** Shows the secret on all screens at once: a form that refers to it would say that it is missing. */
+/** Updates the cache immediately. Otherwise a form that references the secret would report it as missing. */
 function spread(changed: Secret): void {
   queries.setQueryData(secrets(changed.projectId).queryKey, (held = []) =>
     [...held.filter(({ name }) => name !== changed.name), changed].toSorted((one, other) =>
@@ -55,5 +55,5 @@ export const useDeleteSecret = ({ projectId, name, version: expectedVersion }: S
       const params = { path: { projectId, name }, query: { expectedVersion }, header };
       return dataOf(api.DELETE('/v1/projects/{projectId}/secrets/{name}', { params }));
     },
-    { changes: [['project', projectId, 'secrets']], done: () => `The secret ${name} was deleted.` },
+    { changes: [['project', projectId, 'secrets']], done: () => `Deleted secret ${name}.` },
   );

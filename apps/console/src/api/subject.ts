@@ -19,7 +19,7 @@ export class Subject<T> {
     return () => this.#listeners.delete(listener);
   };
 
-  /** Resolves with the first value that meets the condition, including the current one. */
+  /** Resolves with the first value that matches the predicate, starting with the current one. */
   until<Wanted extends T>(holds: (value: T) => value is Wanted): Promise<Wanted> {
     const { current } = this;
     if (holds(current)) return Promise.resolve(current);

@@ -5,18 +5,18 @@ import { persistently } from './persistent-write';
 import { queries } from './queries';
 
 export interface ChangeOptions<Input, Result> {
-  /** The keys of the data to read again afterwards. */
+  /** The query keys to invalidate afterwards. */
   readonly changes: readonly QueryKey[];
-  /** The message after a success. */
+  /** Builds the success message. */
   readonly done?: (result: Result, input: Input) => string;
   readonly onDone?: (result: Result, input: Input) => void;
-  /** For forms, which show errors themselves. */
+  /** Suppresses the error notification, for forms that show errors inline. */
   readonly isQuiet?: boolean;
 }
 
 type Header = Parameters<Parameters<typeof persistently>[0]>[0];
 
-/** A change through the API, which is repeated until its outcome is known. */
+/** A mutation that is retried until its outcome is known. */
 export const useChange = <Input, Result>(
   send: (input: Input, header: Header) => Promise<Result>,
   { changes, done, onDone, isQuiet = false }: ChangeOptions<Input, Result>,

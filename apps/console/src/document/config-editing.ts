@@ -13,10 +13,10 @@ import { EditedDocument } from './edited-document';
 /** One version of a config or a schema. */
 export type Published = Pick<Shapes['ConfigDto'], 'version' | 'content'>;
 
-/** Saving a large text takes a while, so it does not happen with every key. */
+/** Saving a large draft is slow, so it is debounced. */
 const settleMs = 200;
 
-/** A published version, which the user's changes are compared with. */
+/** The published version that the user's edits are compared with. */
 export interface Base {
   readonly version: number;
   readonly text: string;
@@ -26,11 +26,11 @@ export interface Base {
 export function baseOf({ version, content }: Published): Base {
   const text = pretty(content.text);
   const { root } = parseJson(text);
-  if (!root) throw new Error('The node holds a text that is not JSON.');
+  if (!root) throw new Error('The node returned invalid JSON.');
   return { version, text, root };
 }
 
-/** A config or schema that is being edited: its text, its base version, and the draft that survives a reload. */
+/** An edit session for a config or schema: its text, its base version, and a draft that survives a reload. */
 export class ConfigEditing {
   readonly document: EditedDocument;
   readonly base: Subject<Base>;
@@ -41,8 +41,8 @@ export class ConfigEditing {
   readonly #requested: string | undefined;
 
   /**
-   * `begun` is the version on which an existing draft is based. The editing begins with it, or with what a request makes
-   * of it.
+   * `initial` is the version that an existing draft is based on. Editing starts from the draft, else from the content
+   * of a change request, else from that version.
    */
   constructor(place: Place, begun: Published, requested?: string) {
     this.#place = place;
@@ -51,7 +51,7 @@ export class ConfigEditing {
     this.document = new EditedDocument(draftOf(this.#place)?.text ?? requested ?? this.base.get().text);
   }
 
-  /** Keeps the draft up to date while the config is open. */
+  /** Keeps saving the draft while the config is open. */
   follow(): () => void {
     const keep = (): void => {
       const { version, text: published } = this.base.get();
@@ -81,13 +81,13 @@ export class ConfigEditing {
     return root && changesBetween(this.base.get().root, root);
   }
 
-  /** Takes over a version that somebody else has published, because the user has not changed anything. */
+  /** Switches to a version that another user published. Call it only if there are no local edits. */
   takeOver(next: Base): void {
     this.base.set(next);
     this.document.restart(next.text);
   }
 
-  /** The user's text was published. What they typed meanwhile is a change of it. */
+  /** Call after publishing the user's text. Anything typed in the meantime becomes an edit of the new version. */
   published(next: Base): void {
     this.base.set(next);
   }
@@ -96,7 +96,9 @@ export class ConfigEditing {
     this.document.replace(this.base.get().text);
   }
 
-  /** Compares the changes of both users since the base. Undefined while the text is not valid JSON. */
+  /**
+   * Three-way comparison of the base, the local edits and their version. Undefined while the text is not valid JSON.
+   */
   compareWith(theirs: Base): Merge | undefined {
     const { root: mine } = this.document.view.get().parsed;
     return mine && merge({ base: this.base.get().root, mine, theirs: theirs.root });

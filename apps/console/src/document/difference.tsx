@@ -10,15 +10,15 @@ import { editorLook } from './editor-look';
 interface DifferenceProps {
   readonly before: string;
   readonly after: string;
-  /** The accessible names of both sides. */
+  /** The accessible names of the two sides. */
   readonly labels: readonly [before: string, after: string];
 }
 
 const collapseUnchanged = { margin: 3, minSize: 6 };
-/** After this many milliseconds, a rough result is better than a late one. */
+/** Fall back to an approximate diff after the timeout. */
 const diffConfig = { scanLimit: 5_000, timeout: 500 };
 
-/** Two texts side by side; on a narrow screen one below the other. */
+/** A side-by-side diff, or a unified diff on narrow screens. */
 export function Difference({ labels: [beforeLabel, afterLabel], ...texts }: DifferenceProps) {
   const [before, after] = [sayingSecrets(texts.before), sayingSecrets(texts.after)];
   const place = useRef<HTMLDivElement>(null);
@@ -35,7 +35,7 @@ export function Difference({ labels: [beforeLabel, afterLabel], ...texts }: Diff
           parent,
           doc: after,
           extensions: [
-            ...shown(`${afterLabel}, with what it replaces`),
+            ...shown(`${afterLabel}, unified diff`),
             unifiedMergeView({ original: before, mergeControls: false, collapseUnchanged, diffConfig }),
           ],
         })

@@ -1,7 +1,7 @@
 import { useState, useSyncExternalStore } from 'react';
 import { login } from '../api/login';
 
-/** An unpublished text, and the version that it is based on. */
+/** Unpublished text and the version it is based on. */
 export interface Draft {
   readonly projectId: string;
   readonly key: string;
@@ -10,8 +10,8 @@ export interface Draft {
 }
 
 /**
- * The key of a draft. Schemas and new configs have other texts in place of the project id, so they do not belong to the
- * drafts of any project.
+ * Identifies a draft. Schemas and new configs use a placeholder as the project ID, so they are not listed among any
+ * project's drafts.
  */
 export type Place = Pick<Draft, 'projectId' | 'key'>;
 
@@ -21,13 +21,13 @@ const listeners = new Set<() => void>();
 let kept: readonly Draft[] | undefined;
 
 /**
- * Stores a draft for this tab. It survives a reload and the end of a login, but not a sign-out or the closing
- * of the tab. Returns false if it is too large.
+ * Saves a draft for this tab. It survives a reload and session expiry, but not signing out or closing the tab. Returns
+ * false if the draft is too large.
  */
 export function keepDraft(draft: Draft): boolean {
   const state = login.state.get();
-  // After a sign-out, the closing editor saves once more. That must not bring the draft back.
-  if (state.is === 'out' && !state.lastUser) return true;
+  // The editor saves once more as it unmounts after a sign-out. That must not recreate the draft.
+  if (state.is === 'signedOut' && !state.lastUser) return true;
   try {
     sessionStorage.setItem(nameOf(draft), JSON.stringify(draft));
     return true;
@@ -54,10 +54,10 @@ export function useDrafts(projectId: string): readonly Draft[] {
   return all.filter((draft) => draft.projectId === projectId);
 }
 
-/** Whether anything in this tab is edited and not published. */
+/** Whether this tab has any unpublished edits. */
 export const isAnythingEdited = (): boolean => allDrafts().length > 0;
 
-/** The text of one field, for something that is not created yet. */
+/** State for a text field of a create form, saved as a draft. */
 export function useKeptText(place: Place): readonly [text: string, change: (next: string) => void] {
   const [text, setText] = useState(() => draftOf(place)?.text ?? '');
   const change = (next: string): void => {

@@ -6,8 +6,8 @@ import { EditedDocument } from './edited-document';
 
 const text = '{\n  "id": 9223372036854775807,\n  "port": 8080,\n  "rate": 1.0\n}';
 
-describe('a text that is edited in two ways', () => {
-  it('has one history, and leaves what is not touched as it is written', () => {
+describe('EditedDocument', () => {
+  it('shares one undo history between form and text edits, and preserves untouched text', () => {
     const document = new EditedDocument(text);
     expect(document.view.get()).toMatchObject({ canUndo: false, canRedo: false });
     document.edit(setValue(document.text, ['port'], '81'), { isAlone: true });
@@ -21,7 +21,7 @@ describe('a text that is edited in two ways', () => {
     expect(document.text).toBe(text.replace('8080', '81'));
   });
 
-  it('tells of each change, and of what is no JSON any more', () => {
+  it('notifies subscribers of every change, including invalid JSON', () => {
     const document = new EditedDocument(text);
     const seen: string[] = [];
     const stop = document.view.subscribe(() => seen.push(document.view.get().parsed.mistakes[0]?.message ?? 'JSON'));
@@ -29,10 +29,10 @@ describe('a text that is edited in two ways', () => {
     document.replace('{"port": }');
     stop();
     document.undo();
-    expect(seen).toEqual(['JSON', 'A value is missing here']);
+    expect(seen).toEqual(['JSON', 'Expected a value']);
   });
 
-  it('cannot go back behind a text of somebody else', () => {
+  it('cannot undo past a restart', () => {
     const document = new EditedDocument(text);
     document.edit(setValue(document.text, ['port'], '81'));
     document.restart('{"port": 90}');
@@ -43,7 +43,7 @@ describe('a text that is edited in two ways', () => {
     expect(document.text).toBe('{"port": 90}');
   });
 
-  it('leaves the open editor as it has become when a text of somebody else takes its place', () => {
+  it("keeps the open editor's configuration after a restart", () => {
     const document = new EditedDocument(text);
     const [width, { tabSize }] = [new Compartment(), EditorState];
     const view = {

@@ -15,12 +15,12 @@ export interface DocumentView {
 }
 
 /**
- * A text that is edited both by form and as text, with one undo history. It is the state of the text editor,
- * which exists without its view too.
+ * A document that can be edited both as a form and as text, with a single undo history. It wraps the CodeMirror state,
+ * which exists even while no editor is mounted.
  */
 export class EditedDocument {
   readonly view: Subject<DocumentView>;
-  /** Form fields with incomplete input, which is not in the text yet. */
+  /** Form fields with incomplete input that has not been written to the text yet. */
   readonly unfinished = new Subject<ReadonlySet<string>>(new Set());
   readonly #editor = new Compartment();
   readonly #history = new Compartment();
@@ -33,7 +33,7 @@ export class EditedDocument {
     this.view = new Subject(viewOf(this.#state));
   }
 
-  /** Replaces the text by one from elsewhere. This cannot be undone, and the visible editor stays as it is. */
+  /** Replaces the text and clears the undo history. A mounted editor keeps its configuration. */
   restart(text: string): void {
     const changes = { from: 0, to: this.text.length, insert: text };
     this.#dispatch({ changes, effects: this.#history.reconfigure([]) });
@@ -44,7 +44,7 @@ export class EditedDocument {
     return this.view.get().text;
   }
 
-  /** `isAlone`: undone separately, however soon the next change follows. */
+  /** With `isAlone`, the edit is a separate undo step however soon the next one follows. */
   edit(edits: readonly TextEdit[], { isAlone = false } = {}): void {
     if (edits.length === 0) return;
     const annotations = isAlone ? isolateHistory.of('full') : undefined;
@@ -58,7 +58,7 @@ export class EditedDocument {
   readonly undo = (): void => void undo(this.#target());
   readonly redo = (): void => void redo(this.#target());
 
-  /** Moves the cursor there, at once or when the text editor is opened. */
+  /** Moves the cursor to an offset, now or when the text editor is mounted. */
   show(place: number): void {
     this.#wanted = place;
     const view = this.#attached;
@@ -68,7 +68,7 @@ export class EditedDocument {
     view.focus();
   }
 
-  /** The state for an editor that is about to open. */
+  /** The state for an editor that is about to be mounted. */
   stateFor(extensions: Extension): EditorState {
     return this.#state.update({ effects: this.#editor.reconfigure(extensions) }).state;
   }

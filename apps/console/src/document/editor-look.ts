@@ -11,12 +11,12 @@ const words = HighlightStyle.define([
 
 const panel = { background: 'var(--mantine-color-body)', color: 'var(--mantine-color-text)' };
 
-/** The colours are those of the page, so that light and dark are one theme. */
+/** Uses the page's CSS variables, so one theme covers both light and dark mode. */
 export const editorLook = [
   syntaxHighlighting(words),
-  // Marks invisible characters, because some of them reverse the direction of a line.
+  // Highlight invisible characters, because some of them reverse the text direction.
   highlightSpecialChars(),
-  // Keeps the colon and the value in their places after a name in Arabic or Hebrew.
+  // Keeps the colon and value in order after a field name in Arabic or Hebrew.
   bidiIsolates(),
   EditorView.theme({
     '&': { ...panel, fontSize: '0.9rem', border: '1px solid var(--console-line)', borderRadius: '8px' },
@@ -48,13 +48,13 @@ export const editorLook = [
     '&.cm-merge-b .cm-changedLine, .cm-insertedLine': {
       backgroundColor: 'var(--console-added)',
     },
-    // The same for deleted lines, to which `bidiIsolates` does not apply.
+    // Isolate deleted lines too, because `bidiIsolates` does not cover them.
     '.cm-deletedLine span': { unicodeBidi: 'isolate' },
     '.cm-deletedText, .cm-changedText': {
       background: 'color-mix(in srgb, var(--mantine-color-text) 6%, transparent) !important',
       textDecoration: 'underline',
     },
-    // Replaces the default sign, which few fonts contain.
+    // Replaces the default glyph, which few fonts have.
     '.cm-collapsedLines::before, .cm-collapsedLines::after': { content: '"…" !important' },
     '.cm-collapsedLines': { ...panel, background: 'var(--console-sunken)', color: 'var(--mantine-color-dimmed)' },
   }),

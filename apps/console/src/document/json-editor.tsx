@@ -20,7 +20,7 @@ export interface JsonEditorProps {
   readonly isReadOnly?: boolean;
 }
 
-/** Tab leaves the editor, as it leaves every field, so that keyboard users are not trapped. */
+/** Tab is not bound, so it moves focus out of the editor and keyboard users are not trapped. */
 const keys = keymap.of([
   ...[...closeBracketsKeymap, ...defaultKeymap, ...searchKeymap, ...historyKeymap],
   ...[...foldKeymap, ...completionKeymap, ...lintKeymap],
@@ -51,8 +51,7 @@ export function JsonEditor({ document, label, mistakes, schema, isReadOnly = fal
       view.destroy();
     };
   }, [document, label]);
-  // Changes the open editor instead of creating another one, because the permissions often arrive when the user is
-  // already typing.
+  // Reconfigure the editor instead of recreating it, because permissions often load after the user has started typing.
   useEffect(
     () => editor.current?.dispatch({ effects: access.reconfigure(EditorState.readOnly.of(isReadOnly)) }),
     [isReadOnly],
@@ -72,7 +71,7 @@ export function JsonEditor({ document, label, mistakes, schema, isReadOnly = fal
   useEffect(() => {
     if (!schema) return undefined;
     let isWanted = true;
-    // Loaded later, because proposals and explanations are large, and the editor is useful without them.
+    // Loaded lazily: the code for completions and tooltips is large, and the editor works without it.
     void import('./schema-knowledge').then(({ schemaKnowledge }) => {
       if (isWanted) editor.current?.dispatch({ effects: knowledge.reconfigure(schemaKnowledge(schema)) });
     });

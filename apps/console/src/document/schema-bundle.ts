@@ -5,20 +5,20 @@ import { queries, schema } from '../api/queries';
 import { findRounded } from '../json/json-text';
 
 /**
- * A schema with all that it refers to, as JavaScript values, for labels, hints and proposals. Only the node decides
- * what is valid.
+ * A parsed schema plus all the schemas it references, used for labels, hints and completions. Validation is left to the
+ * node.
  */
 export interface SchemaBundle {
   readonly root: JsonSchema | boolean;
   readonly others: readonly { readonly uri: string; readonly schema: JsonSchema | boolean }[];
-  /** The exact text of whole numbers that JavaScript rounds, by the rounded value. */
+  /** The exact source text of integers that JavaScript rounds, keyed by the rounded value. */
   readonly rounded?: ReadonlyMap<number, string>;
 }
 
-/** They say something about a value, and refuse none. */
+/** Keywords that describe a value without constraining it. */
 const annotations = new Set(['$schema', '$id', '$comment', 'title', 'description', 'default', 'examples']);
 
-/** Whether every value is valid. */
+/** Whether the schema accepts every value. */
 export const hasNoRules = ({ root }: Pick<SchemaBundle, 'root'>): boolean =>
   root === true || (root !== false && Object.keys(root).every((keyword) => annotations.has(keyword)));
 
@@ -30,7 +30,7 @@ export const schemaBundle = (schemaId: string) =>
       const rounded = new Map<number, string>();
       const visit = async (id: string): Promise<void> => {
         if (read.has(id)) return;
-        // Without the signal of one caller, because others may be waiting for the same schema.
+        // No abort signal, because other callers may be waiting for the same schema.
         const found = await dataOf(api.GET('/v1/schemas/{schemaId}', { params: { path: { schemaId: id } } }));
         queries.setQueryData(schema(id).queryKey, found);
         const { schemaUri, content, references } = found;

@@ -10,7 +10,7 @@ import type { SchemaBundle } from './schema-bundle';
 
 const most = 100;
 
-/** Shows what the schema proposes at the cursor, and what it says about the text under the mouse. */
+/** Editor extension with schema-based completions and hover tooltips. */
 export function schemaKnowledge(bundle: SchemaBundle): Extension {
   const rules = rulesOf(bundle);
   function complete({ state, pos, explicit }: CompletionContext): CompletionResult | null {
@@ -24,7 +24,7 @@ export function schemaKnowledge(bundle: SchemaBundle): Extension {
     return {
       pos,
       create: () => {
-        // Users wrote this text, so it must not be read as markup.
+        // The text is user-provided, so it must not be parsed as HTML.
         const dom = window.document.createElement('div');
         dom.textContent = text;
         return { dom };

@@ -7,14 +7,14 @@ interface StrandedDraftProps {
   readonly onDiscard: () => void;
 }
 
-/** Shows a draft whose base version cannot be read, so that its text can be copied. */
+/** Shows a draft whose base version cannot be loaded, so that the user can copy its text. */
 export const StrandedDraft = ({ draft, onDiscard }: StrandedDraftProps) => (
   <Stack my="md" ta="start">
-    <Text size="sm">This is what you typed and have not published:</Text>
+    <Text size="sm">Your unpublished draft:</Text>
     <CopiedText label="draft" text={draft.text} />
     <Group>
       <Button variant="default" onClick={onDiscard}>
-        Discard the draft
+        Discard draft
       </Button>
     </Group>
   </Stack>

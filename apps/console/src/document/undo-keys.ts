@@ -1,7 +1,7 @@
 import type { KeyboardEvent } from 'react';
 import type { EditedDocument } from './edited-document';
 
-/** Undo and redo in a field apply to the whole text, and not to the browser's own history of the field. */
+/** Makes the undo and redo shortcuts use the document's history instead of the browser's per-field history. */
 export const undoKeys =
   ({ undo, redo }: EditedDocument) =>
   (event: KeyboardEvent): void => {

@@ -6,11 +6,11 @@ import type { Place } from './drafts';
 import { draftOf, dropDraft } from './drafts';
 
 /**
- * Opens a published config or schema for editing, with the draft of this tab if there is one. An older draft keeps the
- * version that it was based on: with the current one, publishing it would revert what others have changed since.
+ * Opens a published config or schema for editing, using this tab's draft if there is one. An older draft keeps its base
+ * version: publishing it on top of the current version would revert other users' changes.
  *
- * It is opened once: neither a newer version nor a deletion takes away what somebody is typing. For another place, the
- * component needs another React key.
+ * The session is created only once, so a newer version or a deletion never discards what the user is typing. To edit
+ * something else, remount the component with a different React key.
  */
 export function useOpening(
   place: Place,
@@ -26,7 +26,7 @@ export function useOpening(
     queryFn: () => readVersion(draft?.baseVersion ?? 1),
     enabled: editing === undefined && isOlder,
     staleTime: Infinity,
-    // The called functions retry themselves.
+    // `readVersion` does its own retries.
     retry: false,
   });
   const begun = isOlder ? data : current;

@@ -3,14 +3,14 @@ import type { ContentCheck, ContentError } from '../api/content-check';
 import { Problem } from '../api/problem';
 
 export interface Verdict {
-  /** The text that was checked. */
+  /** The text that was validated. */
   readonly text: string;
   readonly errors: readonly ContentError[];
 }
 
 const settleMs = 300;
 
-/** Lets the node check a text, a moment after the last key. Text that is not JSON is not sent. */
+/** Validates the text on the node, debounced. Invalid JSON is not sent. */
 export function useVerdict(text: string | undefined, check: ContentCheck): Verdict | undefined {
   const [verdict, setVerdict] = useState<Verdict>();
   useEffect(() => {
@@ -22,7 +22,7 @@ export function useVerdict(text: string | undefined, check: ContentCheck): Verdi
       } catch (error) {
         if (request.signal.aborted) return;
         if (!(error instanceof Problem)) throw error;
-        // Errors of an earlier text must not prevent publishing: the node checks again then.
+        // Errors for an earlier text must not block publishing, which validates again anyway.
         setVerdict(error.isTemporary ? undefined : { text, errors: [] });
         if (error.isTemporary) timer = setTimeout(() => void ask(), error.retryAfterMs);
       }

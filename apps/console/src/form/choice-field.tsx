@@ -5,11 +5,11 @@ import { FieldFrame } from './field-frame';
 import type { Choice } from './field-rules';
 import { useForm } from './form-context';
 
-/** A choice between a few values. A present value that is not among them is shown until the user chooses. */
+/** A dropdown of allowed values. A current value that is not in the list stays visible until the user picks another. */
 export function ChoiceField({ choices, ...props }: FieldProps & { readonly choices: readonly Choice[] }) {
   const { path, placed } = props;
   const { edit, isReadOnly } = useForm();
-  // JSON can escape the same string in several ways.
+  // Normalize, because JSON can escape the same string in several ways.
   const present = kindOf(placed) === 'string' ? JSON.stringify(placed.node.value) : compact(textOf(placed));
   const isKnown = choices.some(({ text }) => text === present);
   return (
@@ -25,7 +25,7 @@ export function ChoiceField({ choices, ...props }: FieldProps & { readonly choic
             {!isKnown && <option value={present}>{present}</option>}
             {choices.map(({ text, label }) => (
               <option key={text} value={text}>
-                {text === 'null' ? 'no value' : label}
+                {text === 'null' ? 'not set' : label}
               </option>
             ))}
           </select>

@@ -1,7 +1,7 @@
 import type { Rules } from './field-rules';
 import { followReference, schemaIn, rulesForValue } from './field-rules';
 
-/** Whether the schema says that not everybody shall read the value. */
+/** Whether the schema marks the value as sensitive. */
 export const isConfidential = (rules: Rules): boolean =>
   [rules, followReference(rules), rulesForValue(rules, '')].some((each) => {
     const { writeOnly, format } = schemaIn(each);

@@ -21,7 +21,7 @@ const schema = {
   },
 };
 
-describe('the form of a config', () => {
+describe('ConfigForm', () => {
   const open = (text: string, rules: object = schema, isNew = false) => {
     const document = new EditedDocument(text);
     const errors = new Subject<ErrorsByPlace>(new Map());
@@ -42,7 +42,7 @@ describe('the form of a config', () => {
     return { ...draw(<Form />), document, errors };
   };
 
-  it('has a field of the kind that the schema tells, which changes its value in the text and nothing else', async () => {
+  it('renders a field for each schema type, and each field edits only its own value', async () => {
     const { user, document } = open(
       '{ "host": "a",  "port": 80, "debug": false, "level": "info", "tags": ["x"], "limits": {"cpu": 1.50} }',
     );
@@ -56,16 +56,16 @@ describe('the form of a config', () => {
     );
   });
 
-  describe('a new value whose type the schema leaves open', () => {
+  describe('a new value with no type in the schema', () => {
     type User = ReturnType<typeof open>['user'];
     const add = async (user: User, name: string, type?: string): Promise<void> => {
-      await user.click(screen.getByRole('button', { name: 'Add another value' }));
+      await user.click(screen.getByRole('button', { name: 'Add field' }));
       await user.keyboard(name);
-      if (type) await user.selectOptions(screen.getByLabelText('What it holds'), type);
+      if (type) await user.selectOptions(screen.getByLabelText('Field type'), type);
       await user.click(screen.getByRole('button', { name: 'Add' }));
     };
 
-    it('gets the type of what is typed', async () => {
+    it('infers the type from the input', async () => {
       const { user, document } = open('{}', {});
       for (const [name, typed] of Object.entries({ a: 'false', b: '3000', c: '1.2.3', d: '007', e: 'True' })) {
         await add(user, name);
@@ -85,7 +85,7 @@ describe('the form of a config', () => {
       expect(JSON.parse(document.text)).toEqual({ zip: '10115', version: '1.101' });
     });
 
-    it('gets only a type that the schema allows', async () => {
+    it('infers only types that the schema allows', async () => {
       const { user, document } = open('{}', { additionalProperties: { type: ['string', 'boolean'] } });
       for (const typed of ['false', '3000']) {
         await add(user, `is ${typed}`);
@@ -94,7 +94,7 @@ describe('the form of a config', () => {
       expect(JSON.parse(document.text)).toEqual({ 'is false': false, 'is 3000': '3000' });
     });
 
-    it('gets the type of what is typed as the first item of a list, and that of the other items later', async () => {
+    it("infers the type of a list's first item from the input, and of later items from their siblings", async () => {
       const { user, document } = open('{"ports": [], "zips": ["a"]}', {});
       for (const list of ['ports', 'zips']) {
         await user.click(screen.getByRole('button', { name: `Add to ${list}` }));
@@ -103,13 +103,13 @@ describe('the form of a config', () => {
       expect(JSON.parse(document.text)).toEqual({ ports: [3000], zips: ['a', '3000'] });
     });
 
-    it('gets the type of what is typed as the content of a new config', async () => {
+    it("infers the type of a new config's content from the input", async () => {
       const { user, document } = open('""', {}, true);
       await user.type(screen.getByLabelText('Value'), 'false');
       expect(document.text).toBe('false');
     });
 
-    it('replaces the 0 that a number starts with', async () => {
+    it('replaces the initial 0 of a number', async () => {
       const { user, document } = open('{"retries": 0}', {});
       await add(user, 'timeout', 'Number');
       await user.keyboard('3000');
@@ -121,20 +121,20 @@ describe('the form of a config', () => {
   it('keeps an existing string a string, and offers the other type if there is no schema', async () => {
     const { user, document } = open('{"pin": "", "debug": "false"}', {});
     await user.type(screen.getByLabelText('pin'), '1234');
-    await user.selectOptions(screen.getByLabelText('Type of debug'), 'On or off');
+    await user.selectOptions(screen.getByLabelText('Type of debug'), 'Boolean');
     expect(JSON.parse(document.text)).toEqual({ pin: '1234', debug: false });
   });
 
-  it('says once that a required member is missing, at its field', async () => {
+  it('reports a missing required field once, on that field', async () => {
     const { document, errors, user } = open('{"host": "a"}');
     const told = [
-      { pointer: '', keyword: 'required', message: 'must have the member "port"', missing: 'port' },
-      { pointer: '', keyword: 'minProperties', message: 'must have at least 2 members, has 1' },
+      { pointer: '', keyword: 'required', message: 'must have the field "port"', missing: 'port' },
+      { pointer: '', keyword: 'minProperties', message: 'must have at least 2 fields, has 1' },
       { pointer: '/host', keyword: 'minLength', message: 'must have at least 3 characters, has 1' },
     ];
     act(() => errors.set(placeErrors(document.view.get().parsed.root as Placed, told).byPlace));
-    expect(screen.queryByText(/must have the member/)).toBeNull();
-    expect(screen.getByText('must have at least 2 members, has 1')).toBeTruthy();
+    expect(screen.queryByText(/must have the field/)).toBeNull();
+    expect(screen.getByText('must have at least 2 fields, has 1')).toBeTruthy();
     expect(screen.getByLabelText('Host').getAttribute('aria-invalid')).toBe('true');
     await user.type(screen.getByLabelText('port'), '80');
     expect(JSON.parse(document.text)).toEqual({ host: 'a', port: 80 });

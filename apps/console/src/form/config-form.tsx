@@ -15,11 +15,11 @@ interface ConfigFormProps {
   readonly schema: SchemaBundle | undefined;
   readonly errors: Subject<ErrorsByPlace>;
   readonly isReadOnly: boolean;
-  /** The config is being created. */
+  /** Whether the config is being created. */
   readonly isNew?: boolean;
 }
 
-/** Shows a JSON text as a form. The form edits the text itself, so opening and closing it changes nothing. */
+/** Renders JSON text as a form. The form edits the text in place, so opening and closing it changes nothing. */
 export function ConfigForm({ document, root, schema, errors, isReadOnly, isNew }: ConfigFormProps) {
   const rules = useMemo(() => schema && rulesOf(schema), [schema]);
   const tools = useFormTools(document, errors, isReadOnly, isNew);

@@ -6,7 +6,7 @@ import { secretIn } from '../json/secret-references';
 const mostParts = 6;
 const longest = 120;
 
-/** A value in one line, as a cell of a table shows it. */
+/** Summarizes a value on one line, for a table cell. */
 export function briefOf(placed: Placed): string {
   const kind = kindOf(placed);
   switch (kind) {
@@ -17,7 +17,7 @@ export function briefOf(placed: Placed): string {
     case 'boolean':
       return placed.node.value === true ? 'on' : 'off';
     case 'null':
-      return 'no value';
+      return 'not set';
     case 'array':
       return shorten(itemsOf(placed).slice(0, mostParts).map(briefOf).join(', '), longest);
     case 'object': {
@@ -33,15 +33,15 @@ export function briefOf(placed: Placed): string {
 
 const compared = 200;
 const mostColumns = 5;
-/** Members that usually name their entry. */
+/** Fields that usually identify a list entry. */
 const naming = /^(?:id|key|code|name|title|label|slug)$/i;
 const maybeNaming = /(?:[iI]d|[nN]ame|[kK]ey)$/;
-/** Texts of this length are descriptions. */
+/** Strings at least this long are treated as descriptions. */
 const longText = 60;
 
 /**
- * The members that tell most about the entries of a list: first the one that names them, then those in which they
- * differ, in the order of the text.
+ * Picks the most informative fields as table columns: the identifying field first, then the fields that vary most, in
+ * document order.
  */
 export function columnsFor(entries: readonly Placed[]): readonly string[] {
   const sample = entries.slice(0, compared);

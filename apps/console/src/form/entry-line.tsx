@@ -11,14 +11,14 @@ interface EntryLineProps {
   /** The name of the list. */
   readonly name: string;
   readonly item: Placed;
-  /** The members that are shown. */
+  /** The fields shown as columns. */
   readonly members: readonly string[];
   readonly isOpen: boolean;
   readonly onOpen: () => void;
   readonly onKeyDown: (event: KeyboardEvent) => void;
 }
 
-/** One entry of a list in one line. */
+/** The table row for one list entry. */
 export function EntryLine({ id, path, name, item, members, isOpen, onOpen, onKeyDown }: EntryLineProps) {
   const error = useErrorsIn(path);
   const place = Number(path.at(-1)) + 1;
@@ -41,9 +41,9 @@ export function EntryLine({ id, path, name, item, members, isOpen, onOpen, onKey
           onKeyDown={onKeyDown}
         >
           {error !== undefined && (
-            <span className="wrong" title={error}>
+            <span className="error" title={error}>
               <span aria-hidden="true">●</span>
-              <span className="unseen">Wrong:</span>{' '}
+              <span className="sr-only">Invalid:</span>{' '}
             </span>
           )}
           <Written>{first || `${name} ${place}`}</Written>

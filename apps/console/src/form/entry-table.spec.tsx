@@ -17,7 +17,7 @@ const rule = {
 };
 const entry = (number: number): string => `{"from":"/old-${number}","to":"/new-${number}","weight":1.0}`;
 
-describe('a list whose entries have members', () => {
+describe('a list of objects', () => {
   const open = (count: number, schema: object = { type: 'array', items: {} }) => {
     const text = `{"rules": [${Array.from({ length: count }, (_, place) => entry(place + 1)).join(', ')}]}`;
     const document = new EditedDocument(text);
@@ -37,7 +37,7 @@ describe('a list whose entries have members', () => {
       .getAllByRole('button')
       .map((each) => each.textContent);
 
-  it('has one line for each, and one of them open', async () => {
+  it('shows one row per entry and expands one at a time', async () => {
     const { user, document, text } = open(30);
     expect(lines()).toHaveLength(30);
     expect(screen.queryByRole('textbox', { name: 'to' })).toBeNull();
@@ -49,15 +49,15 @@ describe('a list whose entries have members', () => {
     expect(document.text).toContain('/new-17!');
   });
 
-  it('is searched by all of its words', async () => {
+  it('filters by all search terms', async () => {
     const { user } = open(30);
     await user.type(screen.getByRole('searchbox', { name: 'Search in rules' }), 'NEW-2 old');
     expect(lines()).toEqual(['/old-2', ...Array.from({ length: 10 }, (_, place) => `/old-${20 + place}`)]);
     await user.type(screen.getByRole('searchbox'), ' nowhere');
-    screen.getByText('Nothing matches');
+    screen.getByText('No matches');
   });
 
-  it('is moved by keys, and the line keeps the focus', async () => {
+  it('reorders entries by keyboard and keeps the focus on the moved row', async () => {
     const { user, document } = open(3);
     line('/old-1').focus();
     await user.keyboard('{Alt>}{ArrowDown}{/Alt}');
@@ -69,7 +69,7 @@ describe('a list whose entries have members', () => {
     expect(document.text).toBe(`{"rules": [${[2, 1, 3].map(entry).join(', ')}]}`);
   });
 
-  it('duplicates an entry to the digit, opens the copy, and removes it', async () => {
+  it('duplicates an entry exactly, expands the copy, and removes it', async () => {
     const { user, document, text } = open(2);
     await user.click(line('/old-1'));
     await user.click(screen.getByRole('button', { name: 'Duplicate' }));
@@ -80,33 +80,35 @@ describe('a list whose entries have members', () => {
     expect(document.text).toBe(text);
   });
 
-  it('begins a new entry with the members of the last one, if no schema names any', async () => {
+  it('gives a new entry the fields of the last one if the schema defines none', async () => {
     const { user, document, text } = open(1, {});
     await user.click(screen.getByRole('button', { name: 'Add to rules' }));
     expect(document.text).toBe(text.replace('}]', '}, {"from":"","to":"","weight":0}]'));
   });
 
-  it('asks of which kind a new entry is', async () => {
+  it('asks for the type of a new entry', async () => {
     const { user, document } = open(1, { type: 'array', items: rule });
     await user.click(screen.getByRole('button', { name: 'Add to rules' }));
-    await user.click(within(screen.getByRole('group', { name: 'Which kind?' })).getByRole('button', { name: 'Block' }));
+    await user.click(
+      within(screen.getByRole('group', { name: 'Choose a type' })).getByRole('button', { name: 'Block' }),
+    );
     await user.type(screen.getByRole('textbox', { name: 'ip' }), '192.0.2.1');
     expect(JSON.parse(document.text)).toMatchObject({ rules: [{ from: '/old-1' }, { ip: '192.0.2.1' }] });
   });
 
-  it('leads to the field that is wrong in a closed entry', () => {
+  it('jumps to an invalid field in a collapsed entry', () => {
     const { document, errors } = open(9);
     const told = [{ pointer: '/rules/6/to', keyword: 'minLength', message: 'must be longer' }];
     act(() => errors.set(placeErrors(document.view.get().parsed.root as Placed, told).byPlace));
-    line('Wrong: /old-7');
+    line('Invalid: /old-7');
     act(goToFirstError);
     expect(globalThis.document.activeElement).toBe(screen.getByRole('textbox', { name: 'to' }));
     screen.getByText('must be longer');
   });
 });
 
-describe('a member that may have no value', () => {
-  it('gets one, and loses it again', async () => {
+describe('a nullable field', () => {
+  it('can be set and cleared', async () => {
     const text = '{"port": null,  "rest": 1.50}';
     const document = new EditedDocument(text);
     const port = { anyOf: [{ type: 'integer' }, { type: 'null' }], default: null };
@@ -119,10 +121,10 @@ describe('a member that may have no value', () => {
       );
     };
     const { user } = draw(<Form />);
-    await user.click(screen.getByRole('button', { name: 'Give it a value' }));
+    await user.click(screen.getByRole('button', { name: 'Set value' }));
     await user.keyboard('8080');
     expect(document.text).toBe(text.replace('null', '8080'));
-    await user.click(screen.getByRole('button', { name: 'No value for port' }));
+    await user.click(screen.getByRole('button', { name: 'Clear port' }));
     expect(document.text).toBe(text);
   });
 });

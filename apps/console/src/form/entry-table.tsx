@@ -15,10 +15,12 @@ import { OpenEntry } from './open-entry';
 import { useRows } from './rows';
 import { columnsFor } from './entry-columns';
 
-/** From this number on, entries can be searched. */
+/** Lists with at least this many entries get a search box. */
 const searchable = 8;
 
-/** The entries of a list, one a line. One of them is open beside the list, or in its place where there is little room. */
+/**
+ * A list of objects, one row per entry. The selected entry opens next to the table, or replaces it on narrow screens.
+ */
 export function EntryTable({ path, name, items, rules, value, shown }: ItemsProps) {
   const { edit, isReadOnly, added } = useForm();
   const { names, arrange } = useRows(items.map(textOf));
@@ -58,7 +60,7 @@ export function EntryTable({ path, name, items, rules, value, shown }: ItemsProp
       arrange((rows) => rows.toSpliced(upper, 2, ...rows.slice(upper, upper + 2).toReversed()));
       edit((text) => swapItems(text, path, [upper, upper + 1]));
     });
-    // The browser takes the focus from a line that moves.
+    // The browser drops the focus when a row moves in the DOM.
     if (focused?.closest('tr')) lineOf(row)?.focus();
   };
   const duplicate = (place: number): void => {
@@ -104,7 +106,7 @@ export function EntryTable({ path, name, items, rules, value, shown }: ItemsProp
             <thead>
               <tr>
                 <th>
-                  <span className="unseen">Place</span>
+                  <span className="sr-only">Position</span>
                 </th>
                 {members.map((member) => (
                   <th key={member}>
@@ -129,7 +131,7 @@ export function EntryTable({ path, name, items, rules, value, shown }: ItemsProp
               ))}
             </tbody>
           </table>
-          {found.length === 0 && <p role="status">Nothing matches</p>}
+          {found.length === 0 && <p role="status">No matches</p>}
         </div>
         {items[open] && (
           <OpenEntry

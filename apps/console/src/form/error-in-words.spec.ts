@@ -1,25 +1,25 @@
 import { errorInWords, placedErrorInWords } from './error-in-words';
 
-describe('errorInWords', () => {
-  const message = 'what the node says';
+describe('formatContentError', () => {
+  const message = 'the original message';
 
   it.each([
-    [{ types: ['integer'] }, 'must be a whole number'],
-    [{ types: ['string', 'array', 'null'] }, 'must be a text or a list or no value'],
-    [{ pattern: '^[a-z.-]+$' }, 'must be small letters, dots or dashes'],
+    [{ types: ['integer'] }, 'must be an integer'],
+    [{ types: ['string', 'array', 'null'] }, 'must be text or a list or null'],
+    [{ pattern: '^[a-z.-]+$' }, 'must be lowercase letters, dots or dashes'],
     [{ pattern: '^(?!x).*$' }, message],
     [{}, message],
-  ])('says of %j: %s', (limit, words) => {
+  ])('formats %j as: %s', (limit, words) => {
     expect(errorInWords({ message, ...limit })).toBe(words);
   });
 });
 
-describe('placedErrorInWords', () => {
+describe('formatErrorWithPath', () => {
   it.each([
-    [{ pointer: '/retry/max', keyword: 'type', types: ['integer'] }, 'retry › max must be a whole number'],
-    [{ pointer: '', keyword: 'required', missing: 'port' }, 'It needs a value for "port"'],
+    [{ pointer: '/retry/max', keyword: 'type', types: ['integer'] }, 'retry › max must be an integer'],
+    [{ pointer: '', keyword: 'required', missing: 'port' }, 'The value is missing the required field "port"'],
     [{ pointer: '/port', keyword: 'maximum' }, 'port must be <= 10'],
-  ])('says of %j: %s', (error, words) => {
+  ])('formats %j as: %s', (error, words) => {
     expect(placedErrorInWords({ message: 'must be <= 10', ...error })).toBe(words);
   });
 });

@@ -18,7 +18,7 @@ import { hasEntries, nextItems } from './list-fields';
 import { placeErrors } from './place-errors';
 import { kindsToChoose } from './value-kinds';
 
-/** What this suite needs of the server's types. */
+/** The subset of the server's types that this suite needs. */
 interface TriedSchema {
   readonly name: string;
   readonly text: string;
@@ -45,7 +45,7 @@ function rootOf(text: string): Placed {
   return root;
 }
 
-/** Renders the form as a browser would get it, and collects its fields. */
+/** Renders the form to HTML and collects its fields. */
 function draw(root: Placed, rules: Rules, errors: readonly ContentError[] = []) {
   const fields: FieldProps[] = [];
   const Noted = (props: FieldProps) => {
@@ -55,7 +55,7 @@ function draw(root: Placed, rules: Rules, errors: readonly ContentError[] = []) 
   const tools: FormTools = {
     Field: Noted,
     edit: () => {
-      throw new Error('A form that is only opened has changed the text.');
+      throw new Error('Rendering the form must not edit the text.');
     },
     errors: new Subject(placeErrors(root, errors).byPlace),
     isReadOnly: false,
@@ -65,7 +65,7 @@ function draw(root: Placed, rules: Rules, errors: readonly ContentError[] = []) 
   const drawField = (field: FieldProps): string =>
     renderToStaticMarkup(createElement(FormProvider, { value: tools }, createElement(Noted, field)));
   let html = drawField({ path: [], label: 'Value', placed: root, rules });
-  // Only a single entry of a list is open at first. Opening the others adds fields, which may have such lists too.
+  // List entries start collapsed unless there is only one. Render the others too; they may contain nested lists.
   for (const { path, placed, rules: own } of fields) {
     if (controlFor(placed, own) !== 'array' || !hasEntries(placed) || itemsOf(placed).length === 1) continue;
     const value = valueOf(placed);
@@ -85,7 +85,7 @@ const entities: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>',
 const readable = (html: string): string =>
   html.replace(/&(amp|lt|gt|quot|#x27);/g, (_all, name: string) => entities[name] ?? '');
 
-/** The texts of all strings, numbers and other simple values within a value. */
+/** The text of every scalar in a value. */
 function partsOf(placed: Placed): readonly string[] {
   const kind = kindOf(placed);
   if (kind === 'object') return membersOf(placed).flatMap(partsOf);
@@ -93,7 +93,7 @@ function partsOf(placed: Placed): readonly string[] {
   return [kind === 'string' ? String(placed.node.value) : textOf(placed)];
 }
 
-/** The values that the fields of a page show. */
+/** The values displayed by the controls in the HTML. */
 function shownIn(html: string): readonly string[] {
   const controls = html.matchAll(/<input\b[^>]*>|<select\b.*?<\/select>|<textarea\b[^>]*>(.*?)<\/textarea>/gs);
   return [...controls].flatMap(([control, lines]) => {
@@ -106,7 +106,7 @@ function shownIn(html: string): readonly string[] {
       return control.includes('class="code"') ? partsOf(rootOf(text)) : text;
     }
     if (control.includes('role="switch"')) return String(control.includes(' checked'));
-    return control.includes('class="nothing"') ? 'null' : value;
+    return control.includes('class="null-value"') ? 'null' : value;
   });
 }
 
@@ -118,8 +118,7 @@ interface Change {
 }
 
 /**
- * Every single change that the form offers: adding a member or an item, typing a number that it asks for, or choosing a
- * value.
+ * Every single edit that the form offers: adding a field or an item, filling in a required number, or choosing a value.
  */
 function changesOf(text: string, fields: readonly FieldProps[]): readonly Change[] {
   const put = (path: Path, value: string): Change => ({
@@ -147,17 +146,17 @@ function changesOf(text: string, fields: readonly FieldProps[]): readonly Change
 }
 
 /**
- * Keywords that only people can satisfy, so the form shows their errors at the field. One such error explains a
- * refusal, because the node reports the errors of all alternatives.
+ * Keywords that need user input to satisfy, so the form shows their errors on the field. One such error is enough to
+ * explain a rejection, because the node reports the errors of every alternative.
  */
 const forPeople = /^(?:pattern|format|minLength|minProperties|required|not|contains|uniqueItems|dependent.*)$/;
-/** Whether the error is about an empty number field, which has a message of its own. */
+/** Whether the error is for an empty number field, which has its own message. */
 const isUntyped = (text: string, { pointer, message }: ContentError): boolean =>
   /^must be (integer|number)/.test(message) && textOf(nearest(rootOf(text), pointer).placed) === '""';
-/** The keyword that fails if an added member excludes another one. */
+/** The keyword that fails when an added field is mutually exclusive with another. */
 const excluded = /^oneOf$/;
 
-describe('the form of', () => {
+describe('the form for the schema', () => {
   const judge = new Judge();
   afterAll(() => judge.close());
 
@@ -171,8 +170,7 @@ describe('the form of', () => {
         const { fields, html } = draw(root, rules);
         expect([name, ...shownIn(html)].sort()).toEqual([name, ...partsOf(root)].sort());
         for (const change of changesOf(text, fields)) {
-          // Tries each change once, because the items of a list are alike, and so are the same members of several
-          // documents.
+          // Try each edit only once: list items are alike, and so is the same field in different documents.
           const place = pointerOf(change.path).replace(/\/\d+(?=\/|$)/g, '/0');
           changes.set(`${place} ${change.value}`, change);
         }
@@ -193,10 +191,10 @@ describe('the form of', () => {
       expect(wrong.map(({ path, errors }) => [pointerOf(path), ...errors])).toEqual([]);
       for (const { text, errors } of refused) {
         const html = readable(draw(rootOf(text), rules, errors).html);
-        // An empty number field has one message for the errors of all alternatives at its place.
+        // An empty number field shows one message for the errors of all alternatives.
         const untyped = errors.filter((error) => isUntyped(text, error)).map(({ pointer }) => pointer);
         const isSaid = (error: ContentError): boolean =>
-          html.includes(untyped.includes(error.pointer) ? 'It needs a number' : errorInWords(error)) ||
+          html.includes(untyped.includes(error.pointer) ? 'Enter a number' : errorInWords(error)) ||
           (error.keyword === 'required' && html.includes(needed));
         expect(errors.filter((error) => !isSaid(error))).toEqual([]);
       }

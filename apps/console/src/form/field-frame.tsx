@@ -15,13 +15,13 @@ interface FieldFrameProps {
   readonly rules: Rules;
   readonly isRemovable?: boolean | undefined;
   readonly missing?: string | undefined;
-  /** Replaces the node's message, which is about the text behind the field. */
+  /** Overrides the node's error message, which describes the underlying JSON rather than the input. */
   readonly mistake?: string | undefined;
   readonly onUse?: ((isInUse: boolean) => void) | undefined;
   readonly children: (attributes: ControlAttributes) => ReactNode;
 }
 
-/** The attributes that connect an input with its label, hint and error. */
+/** The attributes that link an input to its label, hint and error. */
 export interface ControlAttributes {
   readonly id: string;
   readonly 'aria-describedby': string | undefined;
@@ -30,15 +30,17 @@ export interface ControlAttributes {
   readonly 'aria-required': true | undefined;
 }
 
-/** The hint at a required member that is missing. */
-export const needed = 'needed';
+/** The hint shown for a missing required field. */
+export const needed = 'required';
 
 export const titleOf = (rules: Rules): string | undefined => {
   const { title } = schemaIn(rules);
   return typeof title === 'string' && title !== '' ? title : undefined;
 };
 
-/** Shows label, hint and error of an input. If there is a title, the name in the text is shown beside it. */
+/**
+ * Wraps an input with its label, hint and error. If the schema has a title, the JSON field name is shown next to it.
+ */
 export function FieldFrame(props: FieldFrameProps) {
   const { path, label, rules, isRemovable = false, missing, mistake, onUse, children } = props;
   const id = useId();
@@ -82,7 +84,7 @@ export function FieldFrame(props: FieldFrameProps) {
           </p>
         )}
         {error && (
-          <p id={`${id}-error`} className="wrong">
+          <p id={`${id}-error`} className="error">
             <Written>{error}</Written>
           </p>
         )}

@@ -6,8 +6,8 @@ import { hintOf } from './plain-words';
 
 const rulesFor = (root: object | boolean, others: { uri: string; schema: object }[] = []) => rulesOf({ root, others });
 
-describe('what a form makes of a schema', () => {
-  it('follows references, in the schema and to others', () => {
+describe('subschemas of a form', () => {
+  it('follows local and external references', () => {
     const rules = rulesFor(
       {
         properties: { own: { $ref: '#/$defs/port' }, other: { $ref: 'https://example.com/host' } },
@@ -15,11 +15,11 @@ describe('what a form makes of a schema', () => {
       },
       [{ uri: 'https://example.com/host', schema: { $id: 'https://example.com/host', type: 'string', maxLength: 9 } }],
     );
-    expect(hintOf(rulesForValue(innerRules(rules, 'own', {}), 80))).toBe('a whole number from 1 to 65535');
+    expect(hintOf(rulesForValue(innerRules(rules, 'own', {}), 80))).toBe('an integer from 1 to 65535');
     expect(hintOf(rulesForValue(innerRules(rules, 'other', {}), 'a'))).toBe('at most 9 characters');
   });
 
-  it('goes by the value where the rules depend on it', () => {
+  it('resolves conditional schemas against the value', () => {
     const rules = rulesFor({
       properties: { kind: { enum: ['file', 'mail'] } },
       if: { properties: { kind: { const: 'mail' } } },
@@ -31,7 +31,7 @@ describe('what a form makes of a schema', () => {
     expect(named({ kind: 'file' })).toEqual(['kind', 'path']);
   });
 
-  it('knows values that can be counted, with their titles', () => {
+  it('lists enumerated values with their titles', () => {
     const titled = {
       oneOf: [
         { const: 1, title: 'one' },
@@ -46,7 +46,7 @@ describe('what a form makes of a schema', () => {
     expect(choicesIn(rulesFor({ type: 'string' }))).toBeUndefined();
   });
 
-  it('knows them behind references too, with all of their names', () => {
+  it('lists enumerated values behind references and keeps their annotations', () => {
     const rules = rulesFor({
       properties: {
         mode: { $ref: '#/$defs/mode', title: 'Mode' },
@@ -78,11 +78,11 @@ describe('what a form makes of a schema', () => {
     [false, { anyOf: [{ type: 'integer' }, { type: 'null' }, { type: 'string' }] }],
     [false, { anyOf: [{ type: 'integer' }, { type: 'string' }] }],
     [false, { oneOf: [{ type: 'integer' }, { type: 'string' }] }],
-  ])('says %s to: a text in place of a number is an error by %j', (isRefused, schema) => {
+  ])('requiresNumber returns %s for %j', (isRefused, schema) => {
     expect(refusesText(rulesFor(schema))).toBe(isRefused);
   });
 
-  it('begins with what is needed, and nothing more', () => {
+  it('builds an initial value with only the required fields', () => {
     const rules = rulesFor({
       type: 'object',
       required: ['port', 'pool'],
@@ -93,11 +93,11 @@ describe('what a form makes of a schema', () => {
       },
     });
     expect(firstValue(rules)).toBe('{"port":1024,"pool":{"max":5}}');
-    // A form contains no number that nobody has typed.
+    // A form never contains a number that the user did not type.
     expect(firstValue(rules, { isForm: true })).toBe('{"pool":{"max":5}}');
   });
 
-  it('begins with as much as is asked for, and with what a wrong default cannot be', () => {
+  it('builds an initial value that meets the constraints, and ignores an invalid default', () => {
     const first = (schema: object) => firstValue(rulesFor(schema));
     expect(first({ type: 'array', minItems: 2, items: { enum: ['a', 'b', 'c'] } })).toBe('["a","b"]');
     expect(first({ type: 'boolean', default: 'false' })).toBe('false');
@@ -108,7 +108,7 @@ describe('what a form makes of a schema', () => {
     expect(first({ type: 'object', examples: [{ a: 1 }] })).toBe('{}');
   });
 
-  it('gives a member a value that may have none, as Pydantic writes it', () => {
+  it('gives a Pydantic-style nullable field a non-null initial value', () => {
     const optional = (inner: object) => rulesFor({ anyOf: [inner, { type: 'null' }], default: null });
     expect(firstValue(optional({ type: 'string' }))).toBe('""');
     expect(firstValue(optional({ type: 'array', items: {} }))).toBe('[]');
@@ -117,11 +117,11 @@ describe('what a form makes of a schema', () => {
     expect(choicesIn(optional({ enum: ['a', 'b'] }))?.map(({ text }) => text)).toEqual(['"a"', '"b"', 'null']);
   });
 
-  it('writes numbers as the schema does', () => {
+  it('preserves the digits of large numbers in the schema', () => {
     const text = '{"default":9223372036854775807}';
     const rules = rulesOf({ root: JSON.parse(text) as object, others: [], rounded: findRounded(text) });
     expect(firstValue(rules)).toBe('9223372036854775807');
-    expect(hintOf(rules)).toBe('by default 9223372036854775807');
+    expect(hintOf(rules)).toBe('default: 9223372036854775807');
     // JavaScript rounds both to the same number.
     const next = text.replace('807', '808');
     expect(firstValue(rulesOf({ root: JSON.parse(next) as object, others: [], rounded: findRounded(next) }))).toBe(
@@ -129,7 +129,7 @@ describe('what a form makes of a schema', () => {
     );
   });
 
-  it('is the same for the same outcome, so that fields are not drawn again', () => {
+  it('returns the same object for an equal result, so fields do not re-render', () => {
     const rules = rulesFor({ allOf: [{ $ref: '#/$defs/a' }], $defs: { a: { properties: { b: { type: 'string' } } } } });
     expect(rulesForValue(rules, { b: 'x' })).toBe(rulesForValue(rules, { b: 'xy' }));
   });
@@ -143,7 +143,7 @@ describe('what a form makes of a schema', () => {
     { anyOf: [{ $ref: '#' }, { type: 'null' }] },
     { type: 'object', additionalProperties: { $ref: '#' }, patternProperties: { '[': {} } },
     { $schema: 'http://json-schema.org/draft-04/schema#', type: 'array', items: [{ type: 'string' }] },
-  ])('shows the value whatever it can make of %j', (schema) => {
+  ])('does not throw for the schema %j', (schema) => {
     const { root } = parseJson('{"a":[1,{"b":null}]}');
     const value = root && valueOf(root);
     const rules = rulesForValue(rulesFor(schema), value);

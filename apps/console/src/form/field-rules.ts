@@ -4,7 +4,7 @@ import type { SchemaBundle } from '../document/schema-bundle';
 import { writeJson } from '../json/json-text';
 import type { Kind } from '../json/json-tree';
 
-/** The part of a schema that is about one value; undefined where it says nothing that a form can use. */
+/** The part of a schema that applies to one value, or undefined if there is nothing a form can use. */
 export type Rules = SchemaNode | undefined;
 
 /** Keywords whose result depends on the value. */
@@ -16,7 +16,7 @@ const depending = [
 const isNode = (node: unknown): node is SchemaNode =>
   typeof node === 'object' && node !== null && 'reduceNode' in node && typeof node.reduceNode === 'function';
 
-/** Returns undefined for what the library cannot process, because the form can show a value without its rules. */
+/** Returns undefined if the library fails, because the form can still show a value without its schema. */
 function attempt(read: () => unknown): Rules {
   try {
     const node = read();
@@ -26,9 +26,9 @@ function attempt(read: () => unknown): Rules {
   }
 }
 
-/** The exact text of whole numbers in the schema of the current form, by the value to which JavaScript rounds them. */
+/** The exact text of large integers in the current form's schema, keyed by the value JavaScript rounds them to. */
 const exact = new Map<number, string>();
-/** A value of the schema as JSON, with all of its digits. */
+/** Serializes a value from the schema without losing digits. */
 export const toText = (value: unknown): string => writeJson(value, (number) => exact.get(number) ?? String(number));
 
 export function rulesOf({ root, others, rounded = new Map() }: SchemaBundle): Rules {
@@ -42,8 +42,8 @@ export function rulesOf({ root, others, rounded = new Map() }: SchemaBundle): Ru
 }
 
 /**
- * Reads schemas of older drafts as draft 2019-09, which has all of their keywords. In older drafts, the library does
- * not follow references when it reduces a schema to the rules for a value.
+ * Treats older drafts as draft 2019-09, which has all their keywords. With older drafts, the library does not follow
+ * references when it reduces a schema for a value.
  */
 function asCurrent(schema: JsonSchema | boolean): JsonSchema | boolean {
   if (typeof schema === 'boolean' || !/draft-0[467]/.test(String(schema.$schema))) return schema;
@@ -54,33 +54,33 @@ function asCurrent(schema: JsonSchema | boolean): JsonSchema | boolean {
 export const schemaIn = (rules: Rules): JsonSchema =>
   rules && typeof rules.schema === 'object' && rules.schema !== null ? (rules.schema as JsonSchema) : {};
 
-/** How many references are followed in a row. The limit also ends circular ones. */
+/** Maximum length of a reference chain. The limit also stops circular references. */
 const mostReferences = 8;
-/** The targets of references, because the library would read a target again each time. */
+/** Caches reference targets, because the library recompiles a target on every call. */
 const targets = new WeakMap<SchemaNode, SchemaNode>();
-/** Whether to follow a reference. An `enum` beside it is narrower than that of the target, so it counts instead. */
+/** Whether to follow a reference. A sibling `enum` is narrower than the target's, so it takes precedence. */
 const leadsOn = (rules: SchemaNode): boolean => '$ref' in schemaIn(rules) && !('enum' in schemaIn(rules));
 
 const annotations: ReadonlySet<string> = new Set([
   ...['$ref', '$comment', 'title', 'description', 'default', 'examples', 'deprecated', 'readOnly', 'writeOnly'],
 ]);
-/** Whether there are only annotations beside the reference, so that all rules are those of its target. */
+/** Whether the reference has only annotations as siblings, so that all constraints come from its target. */
 const isPlainReference = (rules: Rules): boolean =>
   '$ref' in schemaIn(rules) && Object.keys(schemaIn(rules)).every((keyword) => annotations.has(keyword));
 
 /**
- * Schemas with references that lead nowhere or back to themselves. The library follows these until the stack overflows,
- * so it tries only once.
+ * Schemas with dangling or circular references. The library follows these until the stack overflows, so each is tried
+ * only once.
  */
 const endless = new WeakSet<SchemaNode>();
 
-/** The results of `settled`, by value and by resulting schema, so that equal results are the same object. */
+/** Caches `subschemaForValue` by value and by resulting schema, so that equal results are the same object. */
 const outcomes = new WeakMap<SchemaNode, Map<string, Rules>>();
 const mostOutcomes = 200;
 
 /**
- * Returns the rules for this value. Equal rules are the same object, because a field renders again when its rules
- * change.
+ * Resolves the subschema for a value. Equal results are the same object, because a field re-renders when its subschema
+ * changes.
  */
 export function rulesForValue(from: Rules, value: unknown): Rules {
   const rules = isPlainReference(from) ? followReference(from) : from;
@@ -111,8 +111,8 @@ function reduceFor(rules: SchemaNode, value: unknown): Rules {
 }
 
 /**
- * While a value is not valid, it matches no alternative. Then the rules are those of the alternative for its kind, with
- * the texts beside all of them.
+ * An invalid value matches no alternative. Fall back to the alternative for its type, merged with the parent's other
+ * keywords.
  */
 function alternativeFor(rules: SchemaNode, value: unknown): Rules {
   const kind = kindOfValue(value);
@@ -132,8 +132,8 @@ export function kindOfValue(value: unknown): Kind {
 }
 
 /**
- * Returns the target of a reference with all of its branches, while `settled` keeps only the branch for one value.
- * Without a target, returns the rules themselves.
+ * Resolves a reference and keeps all of its branches, whereas `subschemaForValue` keeps only the matching one. Returns
+ * the input if there is no target.
  */
 export function followReference(rules: Rules): Rules {
   if (!rules || !leadsOn(rules)) return rules;
@@ -148,7 +148,7 @@ export function followReference(rules: Rules): Rules {
   return target ?? rules;
 }
 
-/** Returns the rules for a member or an item. `value` is the whole object or array. */
+/** Returns the subschema of a field or item. `value` is the containing object or array. */
 export function innerRules(rules: Rules, name: string | number, value: unknown): Rules {
   const known = typeof name === 'string' ? rules?.properties?.[name] : undefined;
   return known ?? withSeveralTypes(rules, name) ?? attempt(() => rules?.getNodeChild(name, value).node);
@@ -165,14 +165,14 @@ function withSeveralTypes(rules: Rules, name: string | number): Rules {
 
 const kinds: Readonly<Record<string, Kind>> = { integer: 'number' };
 
-/** The types that the schema names for a value; empty if it names none. */
+/** The types that the schema declares for a value; empty if it declares none. */
 export function kindsIn(rules: Rules): readonly Kind[] {
   const { type, properties, items } = schemaIn(rules);
   const told = type === undefined ? (properties ? ['object'] : items ? ['array'] : []) : [type].flat();
   return [...new Set(told.map((name) => kinds[String(name)] ?? (String(name) as Kind)))];
 }
 
-/** How deep schemas are followed, because a schema may contain itself. */
+/** Depth limit, because a schema may be recursive. */
 export const mostLevels = 5;
 
 const isNothing = (rules: Rules): boolean => kindsIn(followReference(rules)).join() === 'null';
@@ -181,14 +181,14 @@ const branchesOf = (rules: Rules): readonly SchemaNode[] => {
   return own?.oneOf ?? own?.anyOf ?? [];
 };
 
-/** Whether `null` stands among the alternatives of the value, as Pydantic writes it. */
+/** Whether `null` is one of the alternatives, which is how Pydantic writes optional fields. */
 export const mayBeNothing = (rules: Rules): boolean => branchesOf(rules).some(isNothing);
 
-/** What `oneOf` or `anyOf` let a value be, apart from `null`. */
+/** The `oneOf` or `anyOf` alternatives, excluding `null`. */
 export const alternativesIn = (rules: Rules): readonly SchemaNode[] =>
   branchesOf(rules).filter((branch) => !isNothing(branch));
 
-/** Whether the value has to be a number, so that the node refuses a text in its place. */
+/** Whether the value must be a number, so that the node rejects a string. */
 export function refusesText(rules: Rules): boolean {
   const alternatives = alternativesIn(rules).map((branch) => kindsIn(followReference(branch)));
   const areTold = alternatives.length > 0 && alternatives.every((kinds) => kinds.length > 0);
@@ -197,7 +197,7 @@ export function refusesText(rules: Rules): boolean {
 }
 
 export interface Choice {
-  /** As JSON. */
+  /** The value as JSON. */
   readonly text: string;
   readonly label: string;
 }
@@ -223,7 +223,10 @@ const choiceOf = (value: unknown, title?: string): Choice => ({
   label: title ?? (typeof value === 'string' ? value || '(empty)' : toText(value)),
 });
 
-/** All values that a schema names: the allowed ones, or a default and examples, also those of its branches. */
+/**
+ * Every value that a schema mentions: the allowed values, or else its default and examples, including those of its
+ * branches.
+ */
 export function valuesIn(rules: Rules, depth = 0): readonly Choice[] {
   const own = followReference(rules);
   const counted = choicesIn(own);

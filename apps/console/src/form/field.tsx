@@ -18,31 +18,33 @@ import { NumberField, SwitchField, TextField } from './scalar-fields';
 import { SecretField } from './secret-field';
 import { WrittenField } from './written-field';
 
-/** The kind of field for a value: one for its type, a choice, or its JSON. */
-export type Control = Kind | 'choice' | 'written';
+/** The control for a value: an input for its type, a dropdown, or a raw JSON editor. */
+export type Control = Kind | 'choice' | 'json';
 
 export function controlFor(placed: Placed, rules: Rules): Control {
   if (choicesIn(rules)) return 'choice';
   const kind = kindOf(placed);
-  // An incomplete number is stored as text while the user types.
+  // An incomplete number is stored as a string while the user types.
   if (kind === 'string' && refusesText(rules)) return 'number';
   const kinds = kindsIn(rulesForValue(rules, valueOf(placed)));
-  return kinds.length > 0 && !kinds.includes(kind) ? 'written' : kind;
+  return kinds.length > 0 && !kinds.includes(kind) ? 'json' : kind;
 }
 
-/** Whether the control can show the changed value. */
+/** Whether the control can display a value of this type. */
 function canKeep(control: Control, kind: Kind): boolean {
-  return control === 'written' || control === kind || (control === 'number' && kind === 'string');
+  return control === 'json' || control === kind || (control === 'number' && kind === 'string');
 }
 
-/** A field for one value, chosen by its type and its schema. */
+/** Renders the control for one value, based on its type and schema. */
 export const Field = memo(function Field(props: FieldProps) {
   const { path, placed, rules } = props;
-  /** Keeps the control while the user types, because another one would lose the next keys. */
+  /** Keep the same control while it has focus, because swapping it would lose keystrokes. */
   const [inUse, setInUse] = useState<Control>();
   const fitting = controlFor(placed, rules);
   const { added, isNew = false } = useForm();
-  /** A new, empty value takes the type of what the user types, in a text field. An existing one keeps its type. */
+  /**
+   * A new, empty value is a text input that infers its type from what the user types. An existing value keeps its type.
+   */
   const [infersType, setInfersType] = useState(
     () =>
       textOf(placed) === '""' &&
@@ -66,7 +68,7 @@ export const Field = memo(function Field(props: FieldProps) {
   const own = { ...props, rules: rulesForValue(rules, valueOf(placed)), allRules: rules, onUse };
   const kinds: readonly Kind[] = mayBeNothing(rules) ? [...kindsIn(own.rules), 'null'] : kindsIn(own.rules);
   switch (control) {
-    case 'written':
+    case 'json':
       return <WrittenField {...own} />;
     case 'object':
       return <ObjectFields {...own} kinds={kinds} />;
@@ -93,7 +95,7 @@ export const Field = memo(function Field(props: FieldProps) {
   }
 }, isSame);
 
-/** Skips the rendering of unchanged fields, which are most of them after a key press. */
+/** Skips re-rendering unchanged fields, which is most of them after a keystroke. */
 function isSame(before: FieldProps, after: FieldProps): boolean {
   return (
     before.rules === after.rules &&

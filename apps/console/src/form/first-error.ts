@@ -1,13 +1,13 @@
 import { flushSync } from 'react-dom';
 
-const wrong = '[aria-invalid="true"], [aria-required="true"], .wrong';
+const wrong = '[aria-invalid="true"], [aria-required="true"], .error';
 const firstIn = (part: Element | null | undefined): HTMLElement | undefined =>
   part?.querySelector<HTMLElement>(wrong) ?? undefined;
 
-/** Scrolls to the first error of the form, and focuses its field. */
+/** Scrolls to the form's first error and focuses its field. */
 export function goToFirstError(): void {
   let found = firstIn(document.querySelector('.form'));
-  // The line of an entry in a list only says that something in it is wrong.
+  // A table row only flags that its entry has an error, so open the entry to find the field.
   for (let line = lineOf(found); line; line = lineOf(found)) {
     const pressed = line;
     flushSync(() => pressed.click());

@@ -20,7 +20,7 @@ const empty: Readonly<Record<Kind, string>> = {
   ...{ object: '{}', array: '[]', string: '""', number: '0', boolean: 'false', null: 'null' },
 };
 interface Beginning {
-  /** The type of the value, if the schema leaves it open. */
+  /** The type to use if the schema does not specify one. */
   readonly kind?: Kind | undefined;
   readonly depth?: number;
   readonly isForm?: boolean;
@@ -28,10 +28,10 @@ interface Beginning {
 
 const mostItems = 10;
 
-/** The rules for an added member, which gets a value although it may have none. */
+/** The non-null subschema of a nullable field: a newly added field always gets a value. */
 const somethingIn = (rules: Rules): Rules => (mayBeNothing(rules) ? (alternativesIn(rules)[0] ?? rules) : rules);
 
-/** The value that the schema proposes, if any: its default, its only value, the first of its choices, or an example. */
+/** The value that the schema suggests, if any: its default, its constant, its first choice, or an example. */
 function proposedValue(rules: Rules, kind?: Kind): string | undefined {
   const own = rulesForValue(somethingIn(rules), undefined);
   const { default: usual, const: only, examples } = { ...schemaIn(followReference(rules)), ...schemaIn(own) };
@@ -43,17 +43,17 @@ function proposedValue(rules: Rules, kind?: Kind): string | undefined {
   const [choice] = choicesIn(rules) ?? [];
   if (choice) return choice.text;
   const [example]: readonly unknown[] = Array.isArray(examples) ? examples : [];
-  // An example of a group or a list would add many values that nobody has asked for.
+  // An object or array example would add many values that the user did not ask for.
   return isAllowed(example) && typeof example !== 'object' ? toText(example) : undefined;
 }
 
-/** Whether only people know which number it is. Its field is empty until they type one. */
+/** Whether this is a number with no suggested value. Its input stays empty until the user types one. */
 export const isOpenNumber = (rules: Rules): boolean =>
   refusesText(rules) && alternativesIn(rules).length < 2 && proposedValue(rules) === undefined;
 
 /**
- * Returns the first value of an added member, with no more in it than the schema requires. A form leaves out numbers
- * that only people know.
+ * Returns the initial value of a new field, containing only what the schema requires. In a form, numbers with no
+ * suggested value are left out.
  */
 export function firstValue(rules: Rules, { kind, depth = 0, isForm = false }: Beginning = {}): string {
   const proposed = proposedValue(rules, kind);
@@ -68,12 +68,13 @@ export function firstValue(rules: Rules, { kind, depth = 0, isForm = false }: Be
     const [branch] = alternativesIn(rules);
     return branch ? firstValue(branch, within) : empty.string;
   }
-  // In a form, a number begins as an empty text: its field is empty, and the node refuses it until there is a number.
+  // In a form, a number starts as an empty string: the input is blank, and the node rejects it until the user enters a
+  // number.
   if (first === 'number') return isForm && refusesText(rules) ? empty.string : toText(firstNumber(schema));
   if (first === 'array') {
     const items = Array.from({ length: Math.min(Number(schema.minItems ?? 0), mostItems) }, (_, place) => {
       const item = innerRules(own, place, []);
-      // Items often have to be unique, so each gets another choice.
+      // Items often have to be unique, so give each a different choice.
       return choicesIn(item)?.[place]?.text ?? firstValue(item, within);
     });
     return `[${items.join(',')}]`;
@@ -87,11 +88,11 @@ export function firstValue(rules: Rules, { kind, depth = 0, isForm = false }: Be
   return `{${members.join(',')}}`;
 }
 
-/** Zero if it is within the limits, otherwise another number that is. */
+/** Zero if it is in range, otherwise some number that is. */
 function firstNumber({ minimum, maximum, exclusiveMinimum, exclusiveMaximum, multipleOf = 1 }: JsonSchema): number {
   const lowest = Number(minimum ?? exclusiveMinimum ?? -Infinity);
   const highest = Number(maximum ?? exclusiveMaximum ?? Infinity);
-  // In draft-04, `exclusiveMinimum` and `exclusiveMaximum` are booleans: they say whether the limit itself is excluded.
+  // In draft-04, `exclusiveMinimum` and `exclusiveMaximum` are booleans that modify `minimum` and `maximum`.
   const isOut = (limit: unknown): boolean => limit !== undefined && limit !== false;
   const isAbove = (value: number): boolean => value > lowest || (value === lowest && !isOut(exclusiveMinimum));
   const isBelow = (value: number): boolean => value < highest || (value === highest && !isOut(exclusiveMaximum));

@@ -8,25 +8,28 @@ import type { FieldProps } from './field-props';
 
 export interface PlacedError {
   readonly message: string;
-  /** The name of the required member that is not there. */
+  /** The name of the missing required field. */
   readonly missing: string | undefined;
 }
 
-/** The errors that the node has found, by JSON pointer. */
+/** The node's validation errors, by JSON Pointer. */
 export type ErrorsByPlace = ReadonlyMap<string, readonly PlacedError[]>;
 
 const joined = (errors: readonly PlacedError[]): string => errors.map(({ message }) => message).join('; ');
 
 export interface FormTools {
-  /** Fields contain fields. This avoids a circular import. */
+  /** Fields are recursive. Passing the component here avoids a circular import. */
   readonly Field: ComponentType<FieldProps>;
-  /** Changes the text behind the form. */
+  /** Edits the JSON text behind the form. */
   readonly edit: (change: (text: string) => readonly TextEdit[]) => void;
   readonly errors: Subject<ErrorsByPlace>;
   readonly isReadOnly: boolean;
-  /** Fields with incomplete input, which is not in the text yet. */
+  /** Fields with incomplete input that has not been written to the text yet. */
   readonly unfinished: Subject<ReadonlySet<string>>;
-  /** The place that was just added, to focus its field. `untyped` repeats it if the user has not chosen its type. */
+  /**
+   * The pointer of the value that was just added, so that its input gets the focus. `untyped` is the same pointer if
+   * the user has not chosen a type.
+   */
   readonly added: { pointer: string | undefined; untyped?: string | undefined };
   /** The config is being created, so no service depends on the types of its values yet. */
   readonly isNew?: boolean;
@@ -37,13 +40,13 @@ export const FormProvider = FormContext;
 
 export function useForm(): FormTools {
   const tools = use(FormContext);
-  if (!tools) throw new Error('A field stands outside of a form.');
+  if (!tools) throw new Error('useForm must be called inside a FormProvider.');
   return tools;
 }
 
 /**
- * The errors of one place, without those about `shown` members: their own fields say that they are missing. Only its field
- * renders again when they change.
+ * The errors at a path, except those for missing fields in `shown`, which report that themselves. Only the calling
+ * field re-renders when the errors change.
  */
 export function useErrorAt(path: Path, shown: readonly string[] = []): string | undefined {
   const { errors } = useForm();
@@ -54,7 +57,7 @@ export function useErrorAt(path: Path, shown: readonly string[] = []): string | 
   return useSyncExternalStore(errors.subscribe, read, read);
 }
 
-/** The errors at and within a place, for a field that shows a whole value: its parts have no fields of their own. */
+/** The errors at and below a path, for a control that displays a whole value and has no child fields. */
 export function useErrorsIn(path: Path): string | undefined {
   const { errors } = useForm();
   const read = (): string | undefined => {
@@ -67,7 +70,7 @@ export function useErrorsIn(path: Path): string | undefined {
   return useSyncExternalStore(errors.subscribe, read, read);
 }
 
-/** Reports incomplete input of a field, which prevents publishing. */
+/** Registers a field's incomplete input, which blocks publishing. */
 export function useUnfinished(isUnfinished: boolean): void {
   const { unfinished } = useForm();
   const id = useId();

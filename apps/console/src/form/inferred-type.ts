@@ -6,7 +6,7 @@ export type LiteralKind = Extract<Kind, 'number' | 'boolean'>;
 
 const literalKinds: readonly LiteralKind[] = ['number', 'boolean'];
 
-/** The types that the schema allows in place of a string. Empty if it does not allow a string. */
+/** The types that the schema allows in addition to string. Empty if it does not allow a string. */
 export function kindsBesideString(rules: Rules): readonly LiteralKind[] {
   if (choicesIn(rules)) return [];
   const own = kindsIn(followReference(rules));
@@ -15,7 +15,10 @@ export function kindsBesideString(rules: Rules): readonly LiteralKind[] {
   return allowed.includes('string') ? literalKinds.filter((kind) => allowed.includes(kind)) : [];
 }
 
-/** The number or boolean that the text spells, as JSON. Leading zeros and exponents suggest an identifier, such as a hash. */
+/**
+ * Parses the text as a number or boolean, and returns it as JSON. Leading zeros and exponents suggest an identifier
+ * such as a hash, so they are not parsed.
+ */
 export function literalIn(
   text: string,
   allowed: readonly LiteralKind[],

@@ -10,11 +10,11 @@ import { RemoveButton } from './remove-button';
 import { useRows } from './rows';
 
 export interface ItemsProps {
-  /** Where the list is. */
+  /** The path of the list. */
   readonly path: Path;
   readonly name: string;
   readonly items: readonly Placed[];
-  /** The rules of the list. */
+  /** The list's subschema. */
   readonly rules: Rules;
   /** The list as a JavaScript value. */
   readonly value: unknown;
@@ -22,7 +22,7 @@ export interface ItemsProps {
   readonly shown: number;
 }
 
-/** The items of a list as fields, one below the other. */
+/** Renders each list item as a field. */
 export function ItemFields({ path, name, items, rules, value, shown }: ItemsProps) {
   const { Field, edit, isReadOnly } = useForm();
   const { names, arrange } = useRows(items.map(textOf));

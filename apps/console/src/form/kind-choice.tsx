@@ -4,16 +4,16 @@ import { Written } from '../ui/written-text';
 import type { ValueKind } from './value-kinds';
 
 interface KindChoiceProps {
-  /** The accessible name of the button, if its text alone does not tell what it adds. */
+  /** The button's accessible name, if its text does not say what it adds. */
   readonly label?: string;
   readonly title?: string | undefined;
   readonly kinds: () => readonly ValueKind[];
-  /** Gets the first value of the chosen kind, as JSON, and whether the user was asked. */
+  /** Receives the initial value of the chosen type as JSON, and whether the user chose the type explicitly. */
   readonly onChoose: (first: string, isChosen: boolean) => void;
   readonly children: ReactNode;
 }
 
-/** A button for a new value. Where the schema allows several kinds of values, it asks which. */
+/** A button that adds a value, and asks for its type if the schema allows several. */
 export function KindChoice({ label, title, kinds, onChoose, children }: KindChoiceProps) {
   const [choice, setChoice] = useState<readonly ValueKind[]>();
   const begin = (): void => {
@@ -28,8 +28,8 @@ export function KindChoice({ label, title, kinds, onChoose, children }: KindChoi
       </button>
     );
   return (
-    <span className="kinds" role="group" aria-label="Which kind?">
-      <span aria-hidden="true">Which kind?</span>
+    <span className="kinds" role="group" aria-label="Choose a type">
+      <span aria-hidden="true">Choose a type</span>
       {choice.map((kind, place) => (
         <button
           key={kind.label}

@@ -22,16 +22,16 @@ import { kindsToChoose } from './value-kinds';
 
 const atOnce = 200;
 
-/** What a new item may begin with. */
+/** The possible initial values of a new item. */
 export function nextItems(rules: Rules, items: readonly Placed[]): readonly ValueKind[] {
   const own = innerRules(rules, items.length, [null]);
   const last = items.at(-1);
-  // Without a schema, it is probably similar to the last one.
+  // Without a schema, assume that it resembles the last item.
   const isOpen = kindsIn(rulesForValue(own, undefined)).length === 0 && !own?.schema;
   return isOpen && last ? [{ label: '', first: emptyLike(last) }] : kindsToChoose(own);
 }
 
-/** A value with the same members, all of them empty. */
+/** A value with the same fields, all empty. */
 function emptyLike(value: Placed): string {
   const kind = kindOf(value);
   if (kind !== 'object') return firstValue(undefined, { kind, isForm: true });
@@ -39,7 +39,7 @@ function emptyLike(value: Placed): string {
   return `{${members.join(',')}}`;
 }
 
-/** Whether the items are shown as a table, because they have members of their own. */
+/** Whether the list contains objects, and so is shown as a table. */
 export const hasEntries = (list: Placed): boolean =>
   itemsOf(list).some((item) => kindOf(item) === 'object' && secretIn(item) === undefined);
 
@@ -79,7 +79,7 @@ export function ListFields({ path, label, placed, rules, isRemovable, kinds }: K
         </button>
       )}
       {error && (
-        <p className="wrong">
+        <p className="error">
           <Written>{error}</Written>
         </p>
       )}

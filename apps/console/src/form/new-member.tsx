@@ -15,7 +15,7 @@ interface NewMemberProps {
   readonly taken: readonly string[];
 }
 
-/** Adds a member that the schema does not define, if it allows others. */
+/** Adds a field that the schema does not define, if it allows additional properties. */
 export function NewMember({ path, rules, taken }: NewMemberProps) {
   const { edit, isReadOnly, added } = useForm();
   const [name, setName] = useState<string>();
@@ -26,7 +26,7 @@ export function NewMember({ path, rules, taken }: NewMemberProps) {
   if (name === undefined)
     return (
       <button type="button" className="add" onClick={() => setName('')}>
-        <Icon name="add" size={15} /> Add another value
+        <Icon name="add" size={15} /> Add field
       </button>
     );
   const own = name === '' ? undefined : innerRules(rules, name, { [name]: null });
@@ -43,9 +43,9 @@ export function NewMember({ path, rules, taken }: NewMemberProps) {
     setKind(undefined);
   };
   return (
-    <div className="new-member" role="group" aria-label="New value">
+    <div className="new-member" role="group" aria-label="New field">
       <input
-        aria-label="Name of the new value"
+        aria-label="Field name"
         placeholder="Name"
         autoFocus
         value={name}
@@ -54,11 +54,11 @@ export function NewMember({ path, rules, taken }: NewMemberProps) {
       />
       {allowed.length === 0 && (
         <select
-          aria-label="What it holds"
+          aria-label="Field type"
           value={kind ?? ''}
           onChange={({ currentTarget }) => setKind((currentTarget.value || undefined) as Kind | undefined)}
         >
-          <option value="">Detect the type</option>
+          <option value="">Auto-detect</option>
           {Object.entries(kindNames).map(([value, label]) => (
             <option key={value} value={value}>
               {label}
@@ -72,7 +72,7 @@ export function NewMember({ path, rules, taken }: NewMemberProps) {
       <button type="button" onClick={() => setName(undefined)}>
         Cancel
       </button>
-      {isTaken && <span className="wrong">There is one with this name.</span>}
+      {isTaken && <span className="error">A field with this name already exists.</span>}
     </div>
   );
 }

@@ -19,10 +19,10 @@ export function NothingField(props: KindOfFieldProps) {
     <FieldFrame {...props}>
       {(attributes) => (
         <>
-          <input {...attributes} readOnly value="no value" className="nothing" />
+          <input {...attributes} readOnly value="not set" className="null-value" />
           {kinds.length > 0 && !isReadOnly && (
             <KindChoice kinds={() => kinds} onChoose={setFirstValue}>
-              Give it a value
+              Set value
             </KindChoice>
           )}
         </>
@@ -35,12 +35,8 @@ export function EmptyButton({ path, label }: Pick<KindOfFieldProps, 'path' | 'la
   const { edit, isReadOnly } = useForm();
   if (isReadOnly) return null;
   return (
-    <button
-      type="button"
-      aria-label={`No value for ${label}`}
-      onClick={() => edit((text) => setValue(text, path, 'null'))}
-    >
-      No value
+    <button type="button" aria-label={`Clear ${label}`} onClick={() => edit((text) => setValue(text, path, 'null'))}>
+      Clear
     </button>
   );
 }

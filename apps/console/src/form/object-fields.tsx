@@ -16,17 +16,17 @@ import { EmptyButton } from './nothing-field';
 import { RemoveButton } from './remove-button';
 import { kindsToChoose } from './value-kinds';
 
-/** How many members are rendered at once. */
+/** How many fields are rendered per page. */
 const atOnce = 600;
 
-/** The value of a field whose member is not in the text yet. */
+/** Placeholder value for a field that is not in the text yet. */
 const nothing: Placed = { node: { type: 'string', value: '', offset: 0, length: 2 }, source: '""' };
 
-/** The members of an object: first those that the schema defines, in its order. */
+/** Renders the fields of an object, starting with those the schema defines, in schema order. */
 export function ObjectFields({ path, label, placed, rules, isRemovable, kinds }: KindOfFieldProps) {
   const [shown, setShown] = useState(atOnce);
   const { Field, edit, isReadOnly } = useForm();
-  /** Numbers that somebody has added and not typed yet. */
+  /** Number fields that the user has added but not filled in yet. */
   const [begun, setBegun] = useState<ReadonlySet<string>>(new Set());
   const { properties, required, description } = schemaIn(rules);
   const named = Object.keys(typeof properties === 'object' && properties !== null ? properties : {});
@@ -70,7 +70,7 @@ export function ObjectFields({ path, label, placed, rules, isRemovable, kinds }:
         </button>
       )}
       {error && (
-        <p className="wrong">
+        <p className="error">
           <Written>{error}</Written>
         </p>
       )}
@@ -94,7 +94,7 @@ export function ObjectFields({ path, label, placed, rules, isRemovable, kinds }:
     <fieldset>
       <legend>
         <Written>{title ?? label}</Written>
-        {/* Groups may share a title, so each also shows its name, or its position in a list. */}
+        {/* Objects may share a title, so also show the field name or list position. */}
         {title && typeof place === 'number' && <span className="count">{place + 1}</span>}
         {title && title !== label && typeof place === 'string' && <Written isCode>{label}</Written>}
         {kinds.includes('null') && <EmptyButton path={path} label={title ?? label} />}
@@ -115,11 +115,11 @@ export function ObjectFields({ path, label, placed, rules, isRemovable, kinds }:
 
 interface AbsentMembersProps extends Pick<KindOfFieldProps, 'path' | 'rules'> {
   readonly names: readonly string[];
-  /** Shows a field for a number that only people know. */
+  /** Shows an empty input for a number with no suggested value. */
   readonly onBegin: (name: string) => void;
 }
 
-/** Members that the schema defines but the text does not have. They are added only by the user. */
+/** Fields that the schema defines but the text lacks. They are never added automatically. */
 function AbsentMembers({ path, rules, names, onBegin }: AbsentMembersProps) {
   const { edit, isReadOnly, added } = useForm();
   const { required } = schemaIn(rules);
@@ -148,7 +148,7 @@ function AbsentMembers({ path, rules, names, onBegin }: AbsentMembersProps) {
           >
             <Icon name="add" size={14} />
             <Written>{titleOf(own) ?? name}</Written>
-            {isRequired && <span className="wrong">{needed}</span>}
+            {isRequired && <span className="error">{needed}</span>}
           </KindChoice>
         );
       })}

@@ -4,7 +4,7 @@ import { Icon } from '../ui/icons';
 import type { Rules } from './field-rules';
 import { useForm } from './form-context';
 
-/** The first entry is open from the start if there is no other. Somebody who has just added one wants to type into it. */
+/** A list's only entry is open from the start. An entry that was just added gets the focus. */
 export type OpenedBy = 'start' | 'press' | 'adding';
 
 interface OpenEntryProps {
@@ -21,7 +21,7 @@ interface OpenEntryProps {
   readonly onClose: () => void;
 }
 
-/** The open entry of a list, with all of its fields. */
+/** The panel with all fields of the selected list entry. */
 export function OpenEntry({ path, name, item, rules, count, openedBy, ...actions }: OpenEntryProps) {
   const { Field, isReadOnly } = useForm();
   const panel = useRef<HTMLElement>(null);
@@ -30,7 +30,7 @@ export function OpenEntry({ path, name, item, rules, count, openedBy, ...actions
   useEffect(() => {
     if (openedBy === 'start') return;
     const fields = panel.current?.querySelectorAll<HTMLElement>('.entry-fields :is(input, select, textarea)');
-    // Where the entry takes the place of the list, the line that was pressed is gone.
+    // On narrow screens the panel replaces the list, so the clicked row is hidden.
     const isListGone = document.activeElement === document.body || !isVisible(document.activeElement);
     if (openedBy === 'adding' && fields?.[0]) fields[0].focus();
     else if (isListGone) panel.current?.focus();

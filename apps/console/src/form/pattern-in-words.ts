@@ -1,12 +1,12 @@
 type Words = readonly [one: string, several: string];
 
 const digit: Words = ['a digit', 'digits'];
-/** What a class of characters may consist of. */
+/** The supported parts of a character class. */
 const classes: Readonly<Record<string, Words>> = {
   'a-zA-Z': ['a letter', 'letters'],
   'A-Za-z': ['a letter', 'letters'],
-  'a-z': ['a small letter', 'small letters'],
-  'A-Z': ['a capital letter', 'capital letters'],
+  'a-z': ['a lowercase letter', 'lowercase letters'],
+  'A-Z': ['an uppercase letter', 'uppercase letters'],
   '0-9': digit,
   '\\d': digit,
   '-': ['a dash', 'dashes'],
@@ -22,7 +22,10 @@ const step = /(?:\[([^\]^][^\]]*)\]|(\\d|\\w|\\[-./]|[-_/: ]))(\{\d+(?:,\d*)?\}|
 const mostSteps = 4;
 const numbers = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten'];
 
-/** Says a simple pattern in words, such as "two capital letters" for `^[A-Z]{2}$`. Gives undefined for all others. */
+/**
+ * Describes a simple pattern in English, e.g. "two uppercase letters" for `^[A-Z]{2}$`. Returns undefined for any other
+ * pattern.
+ */
 export function patternInWords(pattern: string): string | undefined {
   const [, whole] = /^\^(.+)\$$/.exec(pattern) ?? [];
   const steps = whole === undefined ? undefined : allOf(step, whole);
@@ -35,7 +38,7 @@ export function patternInWords(pattern: string): string | undefined {
   return told.includes(undefined) ? undefined : told.join(', then ');
 }
 
-/** The matches that together make the whole text. */
+/** The matches, or undefined unless they cover the whole text. */
 function allOf(part: RegExp, text: string): readonly RegExpExecArray[] | undefined {
   const found = [...text.matchAll(part)];
   return found.reduce((length, [each]) => length + each.length, 0) === text.length ? found : undefined;
@@ -45,9 +48,9 @@ function counted(words: readonly Words[], times: string, isAlone: boolean): stri
   const one = listed(words.map(([each]) => each));
   const several = listed(words.map(([, each]) => each));
   if (times === '') return one;
-  if (times === '?') return `perhaps ${one}`;
+  if (times === '?') return `optionally ${one}`;
   if (times === '+') return several;
-  if (times === '*') return isAlone ? `${several}, or nothing` : `perhaps ${several}`;
+  if (times === '*') return isAlone ? `${several}, or empty` : `optionally ${several}`;
   const [least = 0, most] = times.slice(1, -1).split(',').map(Number);
   const spelt = (number: number): string => numbers[number] ?? String(number);
   if (!times.includes(',') || least === most) return least === 1 ? one : `${spelt(least)} ${several}`;

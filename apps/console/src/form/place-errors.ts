@@ -11,7 +11,7 @@ export interface PlacedErrors {
   readonly diagnostics: readonly Diagnostic[];
 }
 
-/** Connects errors of the node with form fields and lines. */
+/** Maps the node's validation errors to form fields and editor ranges. */
 export function placeErrors(root: Placed, errors: readonly Shapes['ContentErrorDto'][]): PlacedErrors {
   const byPlace = new Map<string, readonly PlacedError[]>();
   const diagnostics = errors.map((found): Diagnostic => {
@@ -26,7 +26,7 @@ export function placeErrors(root: Placed, errors: readonly Shapes['ContentErrorD
     };
     byPlace.set(place, [...(byPlace.get(place) ?? []), error]);
     const { offset, length, children } = placed.node;
-    // Marks only the first character of an object or array, so that errors within it still stand out.
+    // Underline only the first character of an object or array, so that errors inside it remain visible.
     return { from: offset, to: children ? offset + 1 : offset + length, severity: 'error', message: saying(message) };
   });
   return { byPlace, diagnostics };

@@ -1,14 +1,11 @@
 import { patternInWords } from './pattern-in-words';
 import { limitsInWords } from './plain-words';
 
-describe('the limits of a schema in words', () => {
+describe('describeConstraints', () => {
   it.each([
-    [{ type: 'integer' }, 'a whole number'],
-    [{ type: ['integer', 'null'], minimum: 1 }, 'a whole number, 1 or more'],
-    [
-      { type: 'integer', minimum: 1, maximum: 65535, default: 8080 },
-      'a whole number from 1 to 65535 · by default 8080',
-    ],
+    [{ type: 'integer' }, 'an integer'],
+    [{ type: ['integer', 'null'], minimum: 1 }, 'an integer, 1 or more'],
+    [{ type: 'integer', minimum: 1, maximum: 65535, default: 8080 }, 'an integer from 1 to 65535 · default: 8080'],
     [{ type: 'number' }, ''],
     [{ type: 'number', exclusiveMinimum: 0, maximum: 1 }, 'a number above 0 and 1 or less'],
     [{ type: 'number', minimum: 0, exclusiveMinimum: true }, 'a number above 0'],
@@ -16,40 +13,40 @@ describe('the limits of a schema in words', () => {
     [{ type: 'string', minLength: 1 }, 'not empty'],
     [{ type: 'string', minLength: 2, maxLength: 2 }, '2 characters'],
     [{ type: 'string', minLength: 2, maxLength: 9 }, '2 to 9 characters'],
-    [{ type: 'string', format: 'uri' }, 'a web address'],
+    [{ type: 'string', format: 'uri' }, 'a URL'],
     [{ type: 'string', format: 'made-up' }, 'format made-up'],
-    [{ type: 'string', pattern: '^[A-Z]{2}$' }, 'two capital letters'],
-    [{ type: 'array', minItems: 1, maxItems: 1, uniqueItems: true }, '1 entry · none twice'],
-    [{ type: 'array', maxItems: 9 }, 'at most 9 entries'],
+    [{ type: 'string', pattern: '^[A-Z]{2}$' }, 'two uppercase letters'],
+    [{ type: 'array', minItems: 1, maxItems: 1, uniqueItems: true }, '1 item · no duplicates'],
+    [{ type: 'array', maxItems: 9 }, 'at most 9 items'],
   ])('%j: %s', (schema, words) => {
     expect(limitsInWords(schema)).toBe(words);
   });
 
-  it('are those of the schema itself where it has any', () => {
+  it("prefers the schema's own description and examples", () => {
     const pattern = '^(?=a)b|c$';
     expect(limitsInWords({ pattern })).toBe(`matches ${pattern}`);
     expect(limitsInWords({ pattern, description: 'The name of a queue' })).toBe('');
-    expect(limitsInWords({ pattern, examples: ['orders', 'mails'] })).toBe('such as orders or mails');
-    expect(limitsInWords({ format: 'uri', examples: ['https://example.com'] })).toBe('such as https://example.com');
+    expect(limitsInWords({ pattern, examples: ['orders', 'mails'] })).toBe('e.g. orders or mails');
+    expect(limitsInWords({ format: 'uri', examples: ['https://example.com'] })).toBe('e.g. https://example.com');
   });
 });
 
-describe('a pattern in words', () => {
+describe('describePattern', () => {
   it.each([
-    ['^[A-Z]{2}$', 'two capital letters'],
-    ['^[a-z0-9-]+$', 'small letters, digits or dashes'],
+    ['^[A-Z]{2}$', 'two uppercase letters'],
+    ['^[a-z0-9-]+$', 'lowercase letters, digits or dashes'],
     ['^\\d{5}$', 'five digits'],
     ['^\\d{3,5}$', 'three to five digits'],
     ['^[a-zA-Z]{3,}$', 'at least three letters'],
-    ['^[A-Z]{3}-\\d{4}$', 'three capital letters, then a dash, then four digits'],
-    ['^[a-z][\\w.]*$', 'a small letter, then perhaps letters, digits, underscores or dots'],
-    ['^[a-z]*$', 'small letters, or nothing'],
+    ['^[A-Z]{3}-\\d{4}$', 'three uppercase letters, then a dash, then four digits'],
+    ['^[a-z][\\w.]*$', 'a lowercase letter, then optionally letters, digits, underscores or dots'],
+    ['^[a-z]*$', 'lowercase letters, or empty'],
   ])('%s: %s', (pattern, words) => {
     expect(patternInWords(pattern)).toBe(words);
   });
 
   it.each(['[A-Z]{2}', '^[A-Z]{2}', '^[^a]$', '^(a|b)$', '^.$', '^ab$', '^[a-f]$', '^[A-Z]{2}|x$', '^$'])(
-    '%s has no words that are sure to be right',
+    'returns undefined for %s',
     (pattern) => {
       expect(patternInWords(pattern)).toBeUndefined();
     },

@@ -4,12 +4,12 @@ import type { Rules } from './field-rules';
 import { schemaIn, toText } from './field-rules';
 import { patternInWords } from './pattern-in-words';
 
-/** What is accepted, in a few words. */
+/** A short description of the accepted values. */
 export const hintOf = (rules: Rules): string => limitsInWords(schemaIn(rules));
 
 /**
- * The limits of a schema for people who know no JSON Schema. Its own examples take the place of a pattern or a format.
- * With `isKindTold`, the kind of the value is named elsewhere.
+ * Describes a schema's constraints in plain language. Examples, if any, are shown instead of the pattern or format.
+ * With `omitType`, the type is left out because it is shown elsewhere.
  */
 export function limitsInWords(schema: JsonSchema, isKindTold = false): string {
   const usual: unknown = schema['default'];
@@ -17,9 +17,9 @@ export function limitsInWords(schema: JsonSchema, isKindTold = false): string {
     numberInWords(schema, isKindTold),
     countInWords(schema.minLength, schema.maxLength, 'character'),
     shapeInWords(schema),
-    countInWords(schema.minItems, schema.maxItems, 'entry', 'entries'),
-    schema.uniqueItems === true && 'none twice',
-    usual !== undefined && usual !== null && `by default ${inWords(usual)}`,
+    countInWords(schema.minItems, schema.maxItems, 'item'),
+    schema.uniqueItems === true && 'no duplicates',
+    usual !== undefined && usual !== null && `default: ${inWords(usual)}`,
   ]
     .filter(Boolean)
     .join(' · ');
@@ -43,13 +43,13 @@ function numberInWords(schema: JsonSchema, isKindTold: boolean): string {
       ]
         .filter(Boolean)
         .join(' and ');
-  const subject = isKindTold ? '' : isWhole ? 'a whole number' : range && 'a number';
+  const subject = isKindTold ? '' : isWhole ? 'an integer' : range && 'a number';
   const steps = isNumber(multipleOf) && multipleOf !== 1 && `a multiple of ${toText(multipleOf)}`;
   const limits = subject && range ? `${subject}${/^[-\d]/.test(range) ? ',' : ''} ${range}` : subject || range;
   return [limits, steps].filter(Boolean).join(' · ');
 }
 
-/** In draft-04, the exclusive limit is no number: it says whether the other one is excluded. */
+/** In draft-04, the exclusive keyword is a boolean that modifies the inclusive limit. */
 function limitOf(limit: unknown, exclusive: unknown) {
   const value = isNumber(exclusive) ? exclusive : limit;
   return isNumber(value) ? { text: toText(value), isExcluded: isNumber(exclusive) || exclusive === true } : undefined;
@@ -68,31 +68,31 @@ function countInWords(least: unknown, most: unknown, one: string, several = `${o
   return from === 1 ? 'not empty' : `at least ${count(from)}`;
 }
 
-/** The common formats of texts. */
+/** Descriptions of the common string formats. */
 export const formatsInWords: Readonly<Record<string, string>> = {
-  uri: 'a web address',
-  email: 'an e-mail address',
-  hostname: 'the name of a host',
-  ipv4: 'an address such as 192.0.2.1',
-  ipv6: 'an address such as 2001:db8::1',
-  date: 'a date such as 2026-01-31',
-  'date-time': 'a date and time such as 2026-01-31T09:30:00Z',
-  time: 'a time such as 09:30:00Z',
-  duration: 'a duration such as PT15M',
+  uri: 'a URL',
+  email: 'an email address',
+  hostname: 'a hostname',
+  ipv4: 'an IPv4 address, e.g. 192.0.2.1',
+  ipv6: 'an IPv6 address, e.g. 2001:db8::1',
+  date: 'a date, e.g. 2026-01-31',
+  'date-time': 'a date and time, e.g. 2026-01-31T09:30:00Z',
+  time: 'a time, e.g. 09:30:00Z',
+  duration: 'a duration, e.g. PT15M',
   uuid: 'a UUID',
 };
 
-/** How a text has to look. */
+/** Describes the expected format of a string. */
 function shapeInWords({ type, enum: choices, examples, format, pattern, description }: JsonSchema): string | undefined {
   const types: readonly unknown[] = [type].flat();
   if (choices !== undefined || types.includes('boolean')) return undefined;
   const told = (Array.isArray(examples) ? (examples as readonly unknown[]) : []).filter(
     (example) => typeof example === 'string' || typeof example === 'number',
   );
-  if (told.length > 0) return `such as ${told.slice(0, 3).map(inWords).join(' or ')}`;
+  if (told.length > 0) return `e.g. ${told.slice(0, 3).map(inWords).join(' or ')}`;
   const isText = type === undefined || types.includes('string');
   const known = isText && typeof format === 'string' ? (formatsInWords[format] ?? `format ${format}`) : undefined;
   if (typeof pattern !== 'string') return known;
-  // The description says it better than a pattern that has no words.
+  // A description is more helpful than a raw regular expression.
   return patternInWords(pattern) ?? known ?? (description ? undefined : `matches ${pattern}`);
 }

@@ -23,14 +23,14 @@ export function RemoveButton({ label, onRemove }: RemoveButtonProps) {
   );
 }
 
-/** Where the focus goes after a removal: the next row, or the nearest element. */
+/** The element to focus after a removal: the next row, or else the nearest one. */
 function nextFocus(row: Element | null): HTMLElement | null {
   const near: Element[] = [];
   for (let next = row?.nextElementSibling; next; next = next.nextElementSibling) near.push(next);
   for (let before = row?.previousElementSibling; before; before = before.previousElementSibling) near.push(before);
   for (const element of near) {
     if (element instanceof HTMLButtonElement) return element;
-    // Prefers buttons, because a field would open the keyboard of a phone.
+    // Prefer buttons, because focusing an input opens the keyboard on a phone.
     const found = element.querySelector<HTMLElement>('.remove') ?? element.querySelector<HTMLElement>('button, input');
     if (found) return found;
   }

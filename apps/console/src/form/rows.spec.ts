@@ -1,19 +1,19 @@
 import { carryNames } from './rows';
 
-/** Negative, because new items get positive names. */
+/** Negative, because new items get positive keys. */
 const names = [-1, -2, -3];
 const after = (before: string, next: string): readonly (number | 'new')[] =>
   carryNames({ texts: [...before], names }, [...next]).names.map((name) => (names.includes(name) ? -name : 'new'));
 
-describe('the names of the items of a list', () => {
+describe('reconcileKeys', () => {
   it.each([
-    ['one is typed into', 'abc', 'axc', [1, 2, 3]],
-    ['the first goes', 'abc', 'bc', [2, 3]],
-    ['one comes between', 'abc', 'abxc', [1, 2, 'new', 3]],
-    ['one comes behind', 'abc', 'abcc', [1, 2, 3, 'new']],
-    ['others take their place', 'abc', 'ax', [1, 'new']],
-    ['all go', 'abc', '', []],
-  ])('stay with them when %s', (_what, before, next, expected) => {
+    ['an item is edited', 'abc', 'axc', [1, 2, 3]],
+    ['the first item is removed', 'abc', 'bc', [2, 3]],
+    ['an item is inserted', 'abc', 'abxc', [1, 2, 'new', 3]],
+    ['an item is appended', 'abc', 'abcc', [1, 2, 3, 'new']],
+    ['items are replaced', 'abc', 'ax', [1, 'new']],
+    ['all items are removed', 'abc', '', []],
+  ])('keeps the keys of the other items when %s', (_what, before, next, expected) => {
     expect(after(before, next)).toEqual(expected);
   });
 });

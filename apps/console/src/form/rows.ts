@@ -1,6 +1,6 @@
 import { useState } from 'react';
 
-/** The items of a list at the last rendering, each with a stable name. */
+/** The items of a list at the last render, each with a stable key. */
 interface Rows {
   readonly texts: readonly string[];
   readonly names: readonly number[];
@@ -10,8 +10,8 @@ let lastName = 0;
 const newNames = (count: number): readonly number[] => Array.from({ length: count }, () => ++lastName);
 
 /**
- * Finds the names for changed items: an edited one keeps its name, and added or removed ones do not change the names of
- * others.
+ * Assigns keys after a change: an edited item keeps its key, and insertions and removals do not affect the keys of
+ * other items.
  */
 export function carryNames({ texts, names }: Rows, next: readonly string[]): Rows {
   const most = Math.min(texts.length, next.length);
@@ -26,8 +26,8 @@ export function carryNames({ texts, names }: Rows, next: readonly string[]): Row
 }
 
 /**
- * Gives the items of a list stable names as React keys. By position, incomplete input would move to a neighbour. Call
- * `arrange` before changing the list here; other changes are recognised by the texts.
+ * Gives list items stable React keys. With index keys, incomplete input would jump to a neighbouring item. Call
+ * `reorder` before changing the list from the form; other changes are detected by comparing the texts.
  */
 export function useRows(texts: readonly string[]) {
   const [known, setKnown] = useState((): Rows => ({ texts, names: newNames(texts.length) }));

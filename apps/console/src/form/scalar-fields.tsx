@@ -13,7 +13,7 @@ import { ToSecret } from './to-secret';
 import { kindNames } from './value-kinds';
 
 const aNumber = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/;
-/** From this length on, a text gets a field with several lines. */
+/** Strings longer than this get a textarea. */
 const longText = 80;
 
 /** Focuses a field that was just added, and selects its initial value so that typing replaces it. */
@@ -31,7 +31,7 @@ export function useArrival<Control extends HTMLElement>({ path }: Pick<KindOfFie
 }
 
 interface TextFieldProps extends KindOfFieldProps {
-  /** Text such as `false` or `3000` is stored as a boolean or a number. */
+  /** Whether input such as `false` or `3000` is stored as a boolean or a number. */
   readonly infersType: boolean;
   readonly onTypeChosen: () => void;
 }
@@ -53,19 +53,19 @@ export function TextField({ infersType, onTypeChosen, ...props }: TextFieldProps
   };
   const control = useArrival<HTMLInputElement & HTMLTextAreaElement>(props);
   const hasLines = /[\r\n]/.test(value);
-  // Does not change back, because another element would lose the cursor.
+  // Never switch back to a single-line input, because swapping the element would lose the cursor.
   const [isLong, setIsLong] = useState(value.length > longText || Number(schemaIn(rules).maxLength) > 500);
   if (hasLines && !isLong) setIsLong(true);
   // Browsers convert all line breaks to `\n`.
   const lineBreak = value.includes('\r\n') ? '\r\n' : '\n';
-  /** The position after pasted lines, for the other element that shows them. */
+  /** The cursor position to restore in the textarea after a multi-line paste. */
   const [caret, setCaret] = useState<number>();
   useEffect(() => {
     if (caret === undefined) return;
     control.current?.focus();
     control.current?.setSelectionRange(caret, caret);
   }, [caret]);
-  /** A field with one line would remove pasted line breaks, such as those of a certificate. */
+  /** A single-line input would strip pasted line breaks, e.g. those of a certificate. */
   const paste = (event: ClipboardEvent<HTMLInputElement>): void => {
     const pasted = event.clipboardData.getData('text/plain').replaceAll('\r\n', '\n');
     if (isReadOnly || !pasted.trim().includes('\n')) return;
@@ -115,8 +115,8 @@ export function TextField({ infersType, onTypeChosen, ...props }: TextFieldProps
 }
 
 /**
- * Keeps the digits as typed. Incomplete input is stored as text if the schema refuses texts, so that it cannot be
- * published. Otherwise the value stays as it was until there is a number.
+ * Preserves the digits as typed. If the schema requires a number, incomplete input is stored as a string, so that it
+ * cannot be published. Otherwise the previous value stays until the input is a number.
  */
 export function NumberField({ isTextRefused, ...props }: KindOfFieldProps & { readonly isTextRefused: boolean }) {
   const { path, placed, kinds } = props;
@@ -124,7 +124,7 @@ export function NumberField({ isTextRefused, ...props }: KindOfFieldProps & { re
   const control = useArrival<HTMLInputElement>(props);
   const present = kindOf(placed) === 'string' ? String(placed.node.value) : textOf(placed);
   const [unfinished, setUnfinished] = useState<{ readonly typed: string; readonly instead: string }>();
-  // Other changes of the value, such as an undo, replace the typed text.
+  // An external change to the value, such as an undo, discards the typed text.
   const typed = unfinished?.instead === present ? unfinished.typed : undefined;
   useUnfinished(typed !== undefined);
   const change = (input: string): void => {
@@ -136,7 +136,7 @@ export function NumberField({ isTextRefused, ...props }: KindOfFieldProps & { re
     if (isKept) edit((text) => setValue(text, path, isNumber ? next.trim() : JSON.stringify(next)));
   };
   return (
-    <FieldFrame {...props} mistake={present === '' ? 'It needs a number' : undefined}>
+    <FieldFrame {...props} mistake={present === '' ? 'Enter a number' : undefined}>
       {(attributes) => (
         <>
           <input
@@ -150,8 +150,8 @@ export function NumberField({ isTextRefused, ...props }: KindOfFieldProps & { re
             onChange={({ currentTarget }) => change(currentTarget.value)}
           />
           {typed !== undefined && (
-            <span role="alert" className="wrong">
-              Until it is a number, the value stays {present}.
+            <span role="alert" className="error">
+              Not a number. The value is still {present}.
             </span>
           )}
           {kinds.includes('null') && <EmptyButton {...props} />}

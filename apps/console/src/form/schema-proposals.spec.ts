@@ -18,7 +18,7 @@ const rules = rulesOf({
   others: [],
 });
 
-/** The bar in the text marks the cursor. */
+/** `|` marks the cursor. */
 const at = (marked: string) => {
   const cursor = marked.indexOf('|');
   const text = marked.replace('|', '');
@@ -33,21 +33,21 @@ const at = (marked: string) => {
   return { labels: found?.options.map(({ label }) => label), apply };
 };
 
-describe('what a schema proposes', () => {
-  it('is the members that are not there, each with a value to change next', () => {
+describe('completionsAt', () => {
+  it('suggests the missing fields, each with a selected initial value', () => {
     expect(at('{"port": 1, |}').labels).toEqual(['mode', 'pool', 'limit']);
     expect(at('{"port": 1, "|" "mode": "fast", "limit": 10}').labels).toEqual(['pool']);
     expect(at('{|}').apply('port')).toBe('{"port": <1>}');
     expect(at('{\n  |\n  "port": 1}').apply('pool')).toBe('{\n  "pool": {\n    "max": 5\n  }<>,\n  "port": 1}');
   });
 
-  it('takes the place of what is typed, with or without a quotation mark', () => {
+  it('replaces the typed prefix, with or without a quotation mark', () => {
     expect(at('{po|}').apply('pool')).toContain('{"pool": ');
     expect(at('{"po|}').labels).toEqual(['port', 'pool']);
     expect(at('{"po|": 5}').apply('port')).toBe('{"port"<>: 5}');
   });
 
-  it('is the values that it allows or names, where a value stands or is missing', () => {
+  it('suggests the allowed or mentioned values in a value position', () => {
     expect(at('{"mode": |}').labels).toEqual(['fast', 'safe']);
     expect(at('{"mode": "f|"}').apply('fast')).toBe('{"mode": "fast"<>}');
     expect(at('{"limit": |}').labels).toEqual(['10', '20', 'null']);
@@ -55,18 +55,18 @@ describe('what a schema proposes', () => {
     expect(at('{"port": 1 |}').labels).toBeUndefined();
   });
 
-  it('goes by what is written already', () => {
+  it('takes the existing content into account', () => {
     expect(at('{"mode": "safe", "b|"}').labels).toEqual(['backup']);
     expect(at('{"mode": "fast", "b|"}').labels).toBeUndefined();
   });
 });
 
-describe('what a schema says of a place', () => {
+describe('tooltipAt', () => {
   const text = '{"port": 80, "pool": {"max": 5}, "other": 1}';
   it.each([
-    ['port', 'Port\nWhere it listens\na whole number from 1 to 65535'],
-    ['80', 'Port\nWhere it listens\na whole number from 1 to 65535'],
-    ['max', 'by default 5'],
+    ['port', 'Port\nWhere it listens\nan integer from 1 to 65535'],
+    ['80', 'Port\nWhere it listens\nan integer from 1 to 65535'],
+    ['max', 'default: 5'],
     ['other', undefined],
   ])('%s', (word, told) => {
     expect(explanationAt(rules, text, text.indexOf(word) + 1)).toBe(told);

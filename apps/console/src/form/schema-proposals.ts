@@ -11,9 +11,9 @@ export interface Proposal {
   readonly label: string;
   /** Replaces the text between `from` and `to`. */
   readonly text: string;
-  /** The part of `text` that is selected afterwards, because the user will probably change it next. */
+  /** The range of `text` to select afterwards, because the user is likely to edit it next. */
   readonly chosen: readonly [from: number, to: number];
-  /** What the schema says of it. */
+  /** The description from the schema. */
   readonly about: string;
 }
 
@@ -23,7 +23,7 @@ export interface Proposals {
   readonly options: readonly Proposal[];
 }
 
-/** Returns the rules for a path and the value there, as far as the text can be parsed. */
+/** Returns the subschema and the value at a path, as far as the text can be parsed. */
 function follow(root: Rules, tree: Node | undefined, path: Path) {
   let value: unknown = tree && getNodeValue(tree);
   let rules = root;
@@ -34,24 +34,24 @@ function follow(root: Rules, tree: Node | undefined, path: Path) {
   return { rules, value };
 }
 
-/** Describes a place by its title, its description, and what is accepted. */
+/** The title, description and constraints of a value. */
 function aboutOf(rules: Rules, value: unknown): string {
   const own = rulesForValue(rules, value);
   const { title, description } = schemaIn(own);
   return [title, description, hintOf(own)].filter((part) => typeof part === 'string' && part !== '').join('\n');
 }
 
-/** What the schema proposes at the cursor. The text is often not valid JSON yet. */
+/** The completions at the cursor. The text is often not valid JSON at this point. */
 export function proposalsAt(root: Rules, text: string, cursor: number): Proposals | undefined {
   const { path, isAtPropertyKey, previousNode } = getLocation(text, cursor);
   const isInside = previousNode !== undefined && cursor <= previousNode.offset + previousNode.length;
-  // Only a comma can follow a complete value, so there is nothing to propose.
+  // Only a comma can follow a complete value, so there is nothing to suggest.
   if (previousNode && !isInside) return undefined;
   const [word = ''] = /[\w$.+-]*$/.exec(text.slice(0, cursor)) ?? [];
   const from = isInside ? previousNode.offset : cursor - word.length;
   const to = isInside ? previousNode.offset + previousNode.length : cursor;
   const typed = text.slice(from, cursor).replace(/^"/, '').toLowerCase();
-  // Leaves out a half-typed word, because the parser would not find what follows it. A name before a colon can stay.
+  // Remove a half-typed word, or the parser would miss what follows it. A name followed by a colon can stay.
   const isNamed = text.slice(to).trimStart().startsWith(':');
   const tree = parseTree(isNamed ? text : text.slice(0, from) + text.slice(to));
   const options = isAtPropertyKey
@@ -66,7 +66,7 @@ function valuesAt({ rules, value }: ReturnType<typeof follow>): readonly Proposa
   return valuesIn(rules).map(({ text, label }) => ({ label, text, chosen: [text.length, text.length], about }));
 }
 
-/** Proposes missing members, each with a first value. */
+/** Suggests the missing fields, each with an initial value. */
 function namesAt(
   { rules, value }: ReturnType<typeof follow>,
   present: string,
@@ -86,12 +86,12 @@ function namesAt(
       const inner = innerRules(own, name, value ?? {});
       const about = aboutOf(inner, undefined);
       const quoted = JSON.stringify(name);
-      // Replaces only the name, because there is a value already.
+      // There is already a value, so replace only the name.
       if (rest.startsWith(':')) return { label: name, text: quoted, chosen: [quoted.length, quoted.length], about };
       const first = pretty(firstValue(inner)).replaceAll('\n', `\n${indent}`);
       const start = quoted.length + 2;
       const end = start + first.length;
-      // Selects a simple value without its quotation marks. For an object or array, only sets the cursor: between empty
+      // Select a scalar without its quotation marks. For an object or array, just place the cursor: between empty
       // brackets, or after the closing one.
       const chosen = /^(".*"|\{\}|\[\])$/.test(first) ? [start + 1, end - 1] : [/^[[{]/.test(first) ? end : start, end];
       return {
@@ -103,7 +103,7 @@ function namesAt(
     });
 }
 
-/** What the schema says of the name or the value at this place. */
+/** The schema's description of the field name or value at this offset. */
 export function explanationAt(root: Rules, text: string, place: number): string | undefined {
   const tree = parseTree(text);
   const node = tree && findNodeAtOffset(tree, place);

@@ -47,10 +47,10 @@ const open = (text: string, here: KnownSecrets | undefined = known) => {
   return { ...draw(page), document };
 };
 
-describe('a secret in a form', () => {
+describe('secret references in a form', () => {
   afterEach(() => jest.restoreAllMocks());
 
-  it('is named, can be another one, and is a text again if somebody wants that', async () => {
+  it("shows the secret's name, and can switch to another secret or back to plain text", async () => {
     const { user, document } = open('{"password": {"$secret": "db"}}');
     const choice = screen.getByRole<HTMLSelectElement>('combobox', { name: 'password' });
     expect(choice.selectedOptions[0]?.text).toBe('secret db');
@@ -62,32 +62,32 @@ describe('a secret in a form', () => {
     expect(JSON.parse(document.text)).toEqual({ password: 'open' });
   });
 
-  it('says when it is not here, and is content like any other where there are no secrets', () => {
+  it('warns about a missing secret, and treats the reference as ordinary content if secrets are unsupported', () => {
     open('{"password": {"$secret": "none"}}');
-    expect(screen.getByRole('alert').textContent).toContain('There is no such secret here');
-    screen.getByRole('button', { name: 'Put its value: none' });
+    expect(screen.getByRole('alert').textContent).toContain('This secret does not exist');
+    screen.getByRole('button', { name: 'Create secret: none' });
     open('{"user": {"$secret": "plain"}}', { ...known, isKnown: false });
     expect(screen.queryByRole('combobox', { name: 'user' })).toBeNull();
   });
 
-  it('takes a text from its field, and leaves its name there', async () => {
+  it('moves a string to a secret and leaves a reference', async () => {
     answer({ 'PUT /v1/projects/shop/secrets/password': aSecret('password') });
     const { user, document } = open('{"user": "shop", "password": "hunter2"}');
-    // Only where the schema calls it confidential.
-    expect(screen.getAllByText('Everybody who may look at this config can read this text.')).toHaveLength(1);
-    await user.click(screen.getByRole('button', { name: 'Put into a secret: password' }));
+    // The warning appears only on fields that the schema marks as sensitive.
+    expect(screen.getAllByText('Anyone who can view this config can read this value.')).toHaveLength(1);
+    await user.click(screen.getByRole('button', { name: 'Move to secret: password' }));
     expect((await screen.findByLabelText<HTMLInputElement>('Name')).value).toBe('password');
-    await user.click(screen.getByRole('button', { name: 'Put into a secret' }));
+    await user.click(screen.getByRole('button', { name: 'Move to secret' }));
     await screen.findByRole('combobox', { name: 'password' });
     expect(JSON.parse(document.text)).toEqual({ user: 'shop', password: { $secret: 'password' } });
     const sent = jest.mocked(fetch).mock.calls.flatMap(([, init]) => (init?.method === 'PUT' ? init.body : []));
     expect(sent.map((body) => JSON.parse(body as string))).toEqual([{ value: 'hunter2', expectedVersion: 0 }]);
   });
 
-  it('that is there already is used as it is', async () => {
+  it('references an existing secret without changing it', async () => {
     answer({});
     const { user, document } = open('{"token": "typed"}');
-    await user.click(screen.getByRole('button', { name: 'Put into a secret: Token' }));
+    await user.click(screen.getByRole('button', { name: 'Move to secret: Token' }));
     await user.clear(await screen.findByLabelText('Name'));
     await user.type(screen.getByLabelText('Name'), 'mail');
     await user.click(screen.getByRole('button', { name: 'Use this secret' }));

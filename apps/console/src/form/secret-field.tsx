@@ -14,11 +14,11 @@ const PutSecret = lazy(async () => ({ default: (await import('../secrets/put-sec
 
 interface SecretFieldProps extends FieldProps {
   readonly here: KnownSecrets;
-  /** The secret that the value refers to. */
+  /** The name of the referenced secret. */
   readonly name: string;
 }
 
-/** Names the secret whose value services get here, and never shows the value. */
+/** A secret reference. Shows the secret's name, never its value. */
 export function SecretField({ here: { projectId, secrets }, name, ...props }: SecretFieldProps) {
   const { path } = props;
   const { edit, isReadOnly, added } = useForm();
@@ -48,20 +48,20 @@ export function SecretField({ here: { projectId, secrets }, name, ...props }: Se
                 secret {secret.name}
               </option>
             ))}
-            <option value="">no secret: a text for everybody to read</option>
+            <option value="">plain text (not a secret)</option>
           </select>
           {!isReadOnly && (
             <button
               type="button"
               onClick={() => setIsPutting(true)}
-              aria-label={`${present ? 'New value' : 'Put its value'}: ${name}`}
+              aria-label={`${present ? 'Rotate' : 'Create secret'}: ${name}`}
             >
-              {present ? 'New value' : 'Put its value'}
+              {present ? 'Rotate' : 'Create secret'}
             </button>
           )}
           {!present && !isTold && (
-            <span role="alert" className="beneath wrong">
-              There is no such secret here. Each environment has its own.
+            <span role="alert" className="below-input error">
+              This secret does not exist here. Secrets are set per environment.
             </span>
           )}
           {isPutting && (

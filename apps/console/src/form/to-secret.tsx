@@ -11,7 +11,7 @@ import { useForm } from './form-context';
 
 const MoveToSecret = lazy(async () => ({ default: (await import('../secrets/move-to-secret')).MoveToSecret }));
 
-/** Offers to put a text into a secret. Where the schema calls it confidential, this says who can read it. */
+/** Offers to move a string to a secret. If the schema marks it as sensitive, also warns who can read it. */
 export function ToSecret({ path, label, placed, rules, isConfidential }: Omit<KindOfFieldProps, 'kinds'>) {
   const here = useSecretsHere();
   const { edit, isReadOnly, added } = useForm();
@@ -27,15 +27,15 @@ export function ToSecret({ path, label, placed, rules, isConfidential }: Omit<Ki
       <button
         type="button"
         className={isConfidential ? undefined : 'quiet to-secret'}
-        title="Put into a secret"
-        aria-label={`Put into a secret: ${titleOf(rules) ?? label}`}
+        title="Move to secret"
+        aria-label={`Move to secret: ${titleOf(rules) ?? label}`}
         onClick={() => setIsOpen(true)}
       >
         <Icon name="secret" size={15} />
-        {isConfidential && 'Put into a secret'}
+        {isConfidential && 'Move to secret'}
       </button>
       {isConfidential && text !== '' && (
-        <span className="beneath why">Everybody who may look at this config can read this text.</span>
+        <span className="below-input hint">Anyone who can view this config can read this value.</span>
       )}
       {isOpen && (
         <Suspense>

@@ -5,7 +5,7 @@ import { tellTrouble } from '../ui/notices';
 import { Field } from './field';
 import type { ErrorsByPlace, FormTools } from './form-context';
 
-/** What the fields of a form need to edit this text. */
+/** Builds the context that form fields use to edit the document. */
 export const useFormTools = (
   document: EditedDocument,
   errors: Subject<ErrorsByPlace>,

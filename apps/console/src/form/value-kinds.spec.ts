@@ -5,33 +5,33 @@ const text = { type: 'string' };
 const group = (properties: object, more: object = {}) => ({ type: 'object', properties, ...more });
 const $defs = { Mail: group({ to: text }), Call: group({ number: text }) };
 
-describe('the kinds of a new value', () => {
+describe('the types offered for a new value', () => {
   const labels = (schema: object) => kindsToChoose(rulesOf({ root: schema, others: [] })).map(({ label }) => label);
 
   it.each([
     ['titles', { oneOf: [group({}, { title: 'Redirect' }), group({}, { title: 'Block' })] }, ['Redirect', 'Block']],
     [
-      'the member that tells them apart',
+      'their discriminator field',
       { oneOf: ['mail', 'call'].map((kind) => group({ name: text, kind: { const: kind } })) },
       ['mail', 'call'],
     ],
     ['their definitions', { anyOf: [{ $ref: '#/$defs/Mail' }, { $ref: '#/$defs/Call' }], $defs }, ['Mail', 'Call']],
     ['their types', { anyOf: [text, { type: 'integer' }, { type: 'null' }] }, ['Text', 'Number']],
     [
-      'their members',
+      'their fields',
       { oneOf: [group({ a: text }), group({ b: text, c: text }, { required: ['b'] })] },
-      ['Group with a', 'Group with b'],
+      ['Object with a', 'Object with b'],
     ],
-  ])('are named by %s', (_what, schema, expected) => {
+  ])('are labelled by %s', (_what, schema, expected) => {
     expect(labels(schema)).toEqual(expected);
   });
 
-  it('are no choice where the branches are only conditions', () => {
+  it('offer no choice if the branches are only constraints', () => {
     expect(labels({ ...group({ a: text, b: text }), oneOf: [{ required: ['a'] }, { required: ['b'] }] })).toEqual(['']);
     expect(labels({ anyOf: [text, { type: 'null' }] })).toEqual(['']);
   });
 
-  it('are all where nothing is known of a value', () => {
+  it('include every type if the value has no schema', () => {
     expect(kindsBesideNothing(undefined)).toHaveLength(5);
     expect(kindsBesideNothing(rulesOf({ root: { type: ['integer', 'null'] }, others: [] }))).toEqual([
       { label: 'Number', first: '""' },

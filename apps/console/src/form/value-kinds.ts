@@ -4,20 +4,20 @@ import type { Rules } from './field-rules';
 import { alternativesIn, choicesIn, followReference, kindsIn, schemaIn } from './field-rules';
 import { firstValue } from './first-value';
 
-/** A kind of value that people can choose, and the value that it begins with, as JSON. */
+/** A type that the user can choose, and its initial value as JSON. */
 export interface ValueKind {
   readonly label: string;
   readonly first: string;
 }
 
 export const kindNames: Readonly<Record<Exclude<Kind, 'null'>, string>> = {
-  ...{ string: 'Text', number: 'Number', boolean: 'On or off', object: 'Group', array: 'List' },
+  ...{ string: 'Text', number: 'Number', boolean: 'Boolean', object: 'Object', array: 'List' },
 };
 
-/** The kinds of which a new value may be. It is one, unless the schema leaves a choice. */
+/** The types that a new value can have. There is only one unless the schema has alternatives. */
 export function kindsToChoose(rules: Rules): readonly ValueKind[] {
   const branches = alternativesIn(rules);
-  // Other branches are no kinds, but conditions for the members that the schema itself names.
+  // Otherwise the branches are not types, but constraints on the schema's own properties.
   const isChoice =
     branches.length > 1 &&
     branches.every((branch) => kindsIn(followReference(branch)).length > 0) &&
@@ -31,7 +31,7 @@ export function kindsToChoose(rules: Rules): readonly ValueKind[] {
   }));
 }
 
-/** The same for a value that is `null` now. Without rules, it can be of every kind. */
+/** The types that a currently `null` value can have. Without a schema, that is every type. */
 export function kindsBesideNothing(rules: Rules): readonly ValueKind[] {
   if (alternativesIn(rules).length > 0) return kindsToChoose(rules);
   const told = kindsIn(followReference(rules));
@@ -41,7 +41,7 @@ export function kindsBesideNothing(rules: Rules): readonly ValueKind[] {
   );
 }
 
-/** Ways to name a branch, from the best one. */
+/** Strategies for labelling a branch, best first. */
 const ways: readonly ((branch: SchemaNode) => string | undefined)[] = [
   titleIn,
   constantIn,
@@ -51,7 +51,7 @@ const ways: readonly ((branch: SchemaNode) => string | undefined)[] = [
   membersIn,
 ];
 
-/** The first way that gives each branch a name of its own. */
+/** Uses the first strategy that gives every branch a unique label. */
 function labelsOf(branches: readonly SchemaNode[]): readonly string[] {
   for (const way of ways) {
     const labels = branches.map(way).filter((label) => label !== undefined);
@@ -65,7 +65,7 @@ function titleIn(branch: SchemaNode): string | undefined {
   return typeof title === 'string' && title !== '' ? title : undefined;
 }
 
-/** The member that has another fixed value in each branch, such as `type`. */
+/** The value of a discriminator field, such as `type`. */
 function constantIn(branch: SchemaNode): string | undefined {
   const { properties = {} } = followReference(branch) ?? {};
   for (const member of Object.values(properties)) {

@@ -5,13 +5,13 @@ import type { FieldProps } from './field-props';
 import { FieldFrame } from './field-frame';
 import { useForm, useUnfinished } from './form-context';
 
-/** Edits a value as JSON, if there is no other field for it. Until the input is valid, the value stays as it was. */
+/** Edits a value as raw JSON when no other control fits. The value does not change until the input is valid. */
 export function WrittenField(props: FieldProps) {
   const { path, placed } = props;
   const { edit, isReadOnly } = useForm();
   const present = textOf(placed);
   const [begun, setBegun] = useState<{ readonly typed: string; readonly instead: string }>();
-  // Other changes of the value, such as an undo, replace the typed text.
+  // An external change to the value, such as an undo, discards the typed text.
   const typed = begun?.instead === compact(present) ? begun.typed : undefined;
   const mistake = typed === undefined ? undefined : parseJson(typed).mistakes[0];
   useUnfinished(mistake !== undefined);
@@ -35,8 +35,8 @@ export function WrittenField(props: FieldProps) {
             onChange={({ currentTarget }) => change(currentTarget.value)}
           />
           {mistake && (
-            <span role="alert" className="wrong">
-              {mistake.message}. Until it is JSON, the value stays as it was.
+            <span role="alert" className="error">
+              {mistake.message}. The value is unchanged until this is valid JSON.
             </span>
           )}
         </span>

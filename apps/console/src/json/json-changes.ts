@@ -3,17 +3,17 @@ import type { JsonValue } from '@config-guardian/values';
 import type { Placed } from './json-tree';
 import { textOf } from './json-tree';
 
-/** A difference at one place. Without `before` the value is new; without `after` it was removed. */
+/** A difference at one path. `before` is absent for an added value, and `after` for a removed one. */
 export interface Change {
   readonly pointer: string;
-  /** Which parts of the pointer are positions in lists. */
+  /** Which segments of the pointer are array indexes. */
   readonly positions?: readonly number[];
   /** As JSON. */
   readonly before?: string;
   readonly after?: string;
 }
 
-/** Lists all differences between two values, as the node does. */
+/** Lists all differences between two values, using the same diff as the node. */
 export function changesBetween(before: Placed, after: Placed): readonly Change[] {
   const { changes } = diffJson(exactValueOf(before), exactValueOf(after), { maxBytes: Infinity });
   return changes.map(({ pointer, positions, kind, before: was = null, after: is = null }) => ({
@@ -24,5 +24,5 @@ export function changesBetween(before: Placed, after: Placed): readonly Change[]
   }));
 }
 
-/** The value with all digits of its numbers. */
+/** Parses the value without losing digits. */
 export const exactValueOf = (placed: Placed): JsonValue => parseStored(textOf(placed));

@@ -4,14 +4,14 @@ import { isAsMeant, partsOf, placeIn } from './json-parts';
 import type { Path, Placed } from './json-tree';
 import { kindOf, nearest, parseJson, pretty } from './json-tree';
 
-/** Replaces a part of a text, and keeps everything else. */
+/** Replaces a range of the text. */
 export interface TextEdit {
   readonly from: number;
   readonly to: number;
   readonly insert: string;
 }
 
-/** Sets the text of the value at this path. A missing member is added after the others. */
+/** Sets the JSON text of the value at a path. A missing field is appended. */
 export function setValue(source: string, path: Path, valueText: string): readonly TextEdit[] {
   const { root } = parseJson(source);
   if (!root) return [];
@@ -31,25 +31,25 @@ export function setValue(source: string, path: Path, valueText: string): readonl
   );
 }
 
-/** Adds an item to an array, before the one that has this position. */
+/** Inserts an array item at the index that ends the path. */
 export function insertItem(source: string, path: Path, valueText: string): readonly TextEdit[] {
   const { root } = parseJson(source);
   const list = root && nearest(root, pointerOf(path.slice(0, -1)));
   return list?.path.length === path.length - 1 ? add(root as Placed, list.placed, path, valueText) : [];
 }
 
-/** Removes a member or an item. */
+/** Removes a field or an item. */
 export function removeValue(source: string, path: Path): readonly TextEdit[] {
   const { root } = parseJson(source);
   if (!root || path.length === 0 || nearest(root, pointerOf(path)).path.length < path.length) return [];
   const { placed } = nearest(root, pointerOf(path.slice(0, -1)));
   const parts = partsOf(placed);
-  // A text may have several members of one name. The last one counts, so without it another would.
+  // Remove all duplicates of a field name. Only the last one takes effect, so removing just that would expose another.
   const isGone = (part: Pick<Part, 'name'>, at: number): boolean => part.name === path.at(-1) || at === path.at(-1);
   return checked(root, removals(placed, isGone, parts), path, (all) => all.filter((part, at) => !isGone(part, at)));
 }
 
-/** Gives a member another name, in its place. */
+/** Renames a field without moving it. */
 export function renameMember(source: string, path: Path, name: string): readonly TextEdit[] {
   const { root } = parseJson(source);
   const members = root ? (nearest(root, pointerOf(path.slice(0, -1))).placed.node.children ?? []) : [];
@@ -62,7 +62,7 @@ export function renameMember(source: string, path: Path, name: string): readonly
   });
 }
 
-/** Exchanges two items of an array, or two members of an object. */
+/** Swaps two array items or two object fields. */
 export function swapItems(source: string, path: Path, [first, second]: readonly [number, number]): readonly TextEdit[] {
   const { root } = parseJson(source);
   const items = root ? partsOf(nearest(root, pointerOf(path)).placed) : [];
@@ -89,7 +89,7 @@ export function applyEdits(source: string, edits: readonly TextEdit[]): string {
   return out + source.slice(copied);
 }
 
-/** Makes several changes one after the other, which are undone together. */
+/** Combines several sequential edits into one undo step. */
 export function inSteps(
   source: string,
   steps: readonly ((text: string) => readonly TextEdit[])[],
@@ -98,11 +98,11 @@ export function inSteps(
   return insert === source ? [] : [smallest(source, { from: 0, to: source.length, insert })];
 }
 
-/** Reads back what the edits write. Nobody sees a text that has another value than the one that was meant. */
+/** Re-parses the edited text and throws unless it has exactly the intended value. */
 function checked(root: Placed, edits: readonly TextEdit[], path: Path, change: ChangeOfParts): readonly TextEdit[] {
   const after = parseJson(applyEdits(root.source, edits)).root;
   if (!after || !isAsMeant(root, after, path, change))
-    throw new Error(`This change of ${pointerOf(path)} cannot be written. Make it in the JSON text.`);
+    throw new Error(`Cannot apply this change to ${pointerOf(path)}. Edit the JSON directly instead.`);
   return edits;
 }
 
@@ -128,7 +128,7 @@ function add(root: Placed, container: Placed, path: Path, valueText: string): re
   return checked(root, [edit], path, (all) => all.toSpliced(at, 0, added));
 }
 
-/** The white space before each value of a container, which a new one gets too. */
+/** The whitespace before each child of a container, which a new child copies. */
 function gapIn({ source, node }: Placed, parts: readonly Part[], depth: number): string {
   const [last, previous] = [parts.at(-1), parts.at(-2)];
   if (last) {
@@ -136,13 +136,17 @@ function gapIn({ source, node }: Placed, parts: readonly Part[], depth: number):
     const gap = source.slice(begin, last.from);
     return previous || gap.includes('\n') ? gap : ' ';
   }
-  // An empty one in a text of one line stays on it. The root gets lines, because it is a new text.
+  // An empty container in a single-line text stays on that line. An empty root is a new document, so it gets line
+  // breaks.
   if (depth > 1 && !source.includes('\n')) return '';
   const [indent, unit] = [lineIndent(source, node.offset), /^\t/m.test(source) ? '\t' : '  '];
   return `${source.includes('\r\n') ? '\r\n' : '\n'}${indent}${unit}`;
 }
 
-/** Each part takes the comma behind it along. The last ones take the one before them, because none may be left there. */
+/**
+ * Each part is removed with its following comma. Trailing parts are removed with the preceding comma, because JSON
+ * forbids a trailing one.
+ */
 function removals({ node }: Placed, isGone: (part: Part, at: number) => boolean, parts: readonly Part[]): TextEdit[] {
   const lastKept = parts.findLastIndex((part, at) => !isGone(part, at));
   const [kept, end] = [parts[lastKept], parts.at(-1)];
@@ -154,22 +158,22 @@ function removals({ node }: Placed, isGone: (part: Part, at: number) => boolean,
   return kept === end ? inside : [...inside, { from: kept.to, to: end.to, insert: '' }];
 }
 
-/** The value with objects and arrays around it, for a place whose parents are missing too. */
+/** Wraps the value in objects and arrays, for a path whose parents are missing too. */
 const wrap = (path: Path, valueText: string): string =>
   path.reduceRight<string>(
     (inner, part) => (typeof part === 'number' ? `[${inner}]` : `{${JSON.stringify(part)}: ${inner}}`),
     valueText,
   );
 
-/** The white space at the beginning of the line. */
+/** The indentation of the line at this offset. */
 const lineIndent = (source: string, offset: number): string =>
   /^[ \t]*/.exec(source.slice(source.lastIndexOf('\n', offset - 1) + 1, offset))?.[0] ?? '';
 
-/** Objects and arrays get several lines, indented like the one in which they begin. */
+/** Pretty-prints objects and arrays, indented to match the line they start on. */
 const reindent = (valueText: string, lineStart: string): string =>
   /^[{[]/.test(valueText) ? pretty(valueText).replaceAll('\n', lineStart) : valueText;
 
-/** Reduces an edit to the difference, so that a letter typed into a form changes one letter of the text. */
+/** Trims an edit to the characters that differ, so that one keystroke in the form changes one character of the text. */
 function smallest(source: string, { from, to, insert }: TextEdit): TextEdit {
   let start = 0;
   while (from + start < to && start < insert.length && source[from + start] === insert[start]) start++;

@@ -5,17 +5,17 @@ import { applyEdits, removeValue, setValue } from './json-edits';
 import type { Path, Placed } from './json-tree';
 import { nearest, parseJson } from './json-tree';
 
-/** A place that both have changed differently. A missing text stands for a removed value. */
+/** A path that both sides changed differently. An absent side means that the value was removed. */
 export interface Conflict {
   readonly pointer: string;
-  /** Which parts of the pointer are positions in lists. */
+  /** Which segments of the pointer are array indexes. */
   readonly positions?: readonly number[];
   readonly base?: string | undefined;
   readonly mine?: string | undefined;
   readonly theirs?: string | undefined;
 }
 
-/** A change of mine at a place that they have not changed. */
+/** A local change at a path that the other side did not change. */
 export interface OwnChange {
   readonly pointer: string;
   readonly value: string | undefined;
@@ -26,7 +26,10 @@ export interface Merge {
   readonly conflicts: readonly Conflict[];
 }
 
-/** Merges objects member by member, as a promotion does, and lists of objects entry by entry. All else is one value. */
+/**
+ * Merges objects field by field, like a promotion, and arrays of objects entry by entry. Anything else is merged as a
+ * single value.
+ */
 export function merge(versions: { readonly base: Placed; readonly mine: Placed; readonly theirs: Placed }): Merge {
   return mergeValues(exactValueOf(versions.base), exactValueOf(versions.theirs), exactValueOf(versions.mine));
 }
@@ -68,7 +71,7 @@ function mergeValues(base: JsonValue, theirs: JsonValue, mine: JsonValue): Merge
 
 const toText = (value: MaybeJson): string | undefined => (value === undefined ? undefined : jsonText(value));
 
-/** Returns their text with my changes, and my side of the chosen conflicts. */
+/** Applies the local changes to their text, plus the local side of the conflicts in `keepMine`. */
 export function applyMerge(theirs: string, { own, conflicts }: Merge, takesMine: ReadonlySet<string>): string {
   const decided = conflicts
     .filter(({ pointer }) => takesMine.has(pointer))
@@ -79,7 +82,7 @@ export function applyMerge(theirs: string, { own, conflicts }: Merge, takesMine:
   }, theirs);
 }
 
-/** With positions in lists as numbers. */
+/** Converts a pointer to a path, with array indexes as numbers. */
 function pathIn(text: string, pointer: string): Path {
   const { root } = parseJson(text);
   const found = root ? nearest(root, pointer).path : [];

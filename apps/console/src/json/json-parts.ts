@@ -1,22 +1,22 @@
 import type { Path, Placed } from './json-tree';
 import { compact, textOf } from './json-tree';
 
-/** A member or an item as it is written. */
+/** An object field or array item in the source text. */
 export interface Part {
   readonly name?: string;
   /** The text of the value. */
   readonly text: string;
-  /** Where it begins, with its name, and where it ends. */
+  /** The source range, including the field name. */
   readonly from: number;
   readonly to: number;
 }
 
 type Written = Pick<Part, 'name' | 'text'>;
 
-/** What an edit means for the members of an object, or the items of an array. */
+/** The intended effect of an edit on an object's fields or an array's items. */
 export type ChangeOfParts = (parts: readonly Written[]) => readonly Written[];
 
-/** In the order of the text. Members of the same name are all there. */
+/** In source order, including duplicate field names. */
 export const partsOf = ({ node, source }: Placed): readonly Part[] =>
   (node.children ?? []).map((part) => {
     const [name, value = part] = part.type === 'property' ? (part.children ?? []) : [undefined, part];
@@ -24,11 +24,11 @@ export const partsOf = ({ node, source }: Placed): readonly Part[] =>
     return { ...(name && { name: String(name.value) }), text, from: part.offset, to: part.offset + part.length };
   });
 
-/** The position of a part. Of several members with one name, the last one counts. */
+/** The index of a part. For duplicate field names, the last one wins. */
 export const placeIn = (parts: readonly Written[], place: string | number | undefined): number =>
   typeof place === 'number' ? place : parts.findLastIndex(({ name }) => name === place);
 
-/** Whether the second text is the first one with this change at the end of the path, and nothing else. */
+/** Whether `after` equals `before` with exactly this change applied at the end of the path. */
 export function isAsMeant(before: Placed, after: Placed, path: Path, change: ChangeOfParts): boolean {
   if (path.length === 0) return change([{ text: '' }]).every(({ text }) => compact(text) === compact(textOf(after)));
   const [parts, written] = [partsOf(before), partsOf(after)];

@@ -1,14 +1,14 @@
 import { endOfString } from '@config-guardian/values';
 
-/** A JSON value as text, because JavaScript numbers would change 9223372036854775807 and 1.0. */
+/** A JSON value kept as text, because JavaScript numbers cannot preserve 9223372036854775807 or 1.0. */
 export class JsonText {
   constructor(readonly text: string) {}
 }
 
-/** The members of API responses that contain stored values. */
+/** The response fields that hold stored values. */
 const stored: ReadonlySet<string> = new Set(['content', 'value', 'before', 'after', 'parentValue']);
 
-/** Parses a response of the API. Stored values in it stay text. */
+/** Parses an API response, keeping stored values as text. */
 export function readJson(text: string): unknown {
   const values: JsonText[] = [];
   let plain = '';
@@ -21,7 +21,7 @@ export function readJson(text: string): unknown {
     const end = closingQuote + 1;
     if (text[end] !== ':' || !stored.has(name)) continue;
     const valueEnd = endOfValue(text, end + 1);
-    // Replaces the value by its position in the list.
+    // Replace the value with its index in `values`.
     plain += `${text.slice(copied, end + 1)}${values.length}`;
     values.push(new JsonText(text.slice(end + 1, valueEnd)));
     copied = valueEnd;
@@ -33,7 +33,7 @@ export function readJson(text: string): unknown {
   );
 }
 
-/** Serialises the body of a request, and inserts JSON texts unchanged. */
+/** Serializes a request body, inserting each `JsonText` verbatim. */
 export function writeJson(value: unknown, writeNumber: (value: number) => string = String): string {
   const write = (part: unknown): string => writeJson(part, writeNumber);
   if (value instanceof JsonText) return value.text;
@@ -45,8 +45,8 @@ export function writeJson(value: unknown, writeNumber: (value: number) => string
 }
 
 /**
- * Finds the whole numbers that JavaScript rounds, and maps each rounded value to the exact text. If several have the
- * same value, the last one counts.
+ * Finds the integers that JavaScript rounds, and maps each rounded value to its exact text. If several round to the
+ * same value, the last one wins.
  */
 export function findRounded(text: string): ReadonlyMap<number, string> {
   const tokens = [...text.matchAll(/"(?:[^"\\]|\\.)*"|-?\d[\d.eE+-]*/g)].map(([token]) => token);
@@ -55,12 +55,12 @@ export function findRounded(text: string): ReadonlyMap<number, string> {
   return new Map(tokens.filter(isRounded).map((token) => [Number(token), token]));
 }
 
-/** The position after the value that begins here. The node returns JSON without white space between values. */
+/** The offset just past the value that begins at `start`. The node's JSON has no whitespace between values. */
 function endOfValue(text: string, start: number): number {
   let depth = 0;
   for (let at = start; at < text.length; at++) {
     const character = text[at];
-    // A string without a closing quote ends with the text.
+    // An unterminated string runs to the end of the text.
     if (character === '"') at = Math.min(endOfString(text, at), text.length - 1);
     else if (character === '{' || character === '[') depth++;
     else if (character === '}' || character === ']') depth--;

@@ -2,10 +2,12 @@ import type { Node, ParseError } from 'jsonc-parser';
 import { createScanner, format, getNodeValue, parseTree, printParseErrorCode } from 'jsonc-parser';
 import { unescapeToken } from '@config-guardian/values';
 
-/** Names of members and positions in arrays, from the root. */
+/** Field names and array indexes, starting at the root. */
 export type Path = readonly (string | number)[];
 
-/** A value with its position in a text. The text is exact, while the JavaScript value may have lost digits. */
+/**
+ * A parsed value together with its source text. The text is exact, whereas the JavaScript value may have lost digits.
+ */
 export interface Placed {
   readonly node: Node;
   readonly source: string;
@@ -24,27 +26,27 @@ export type Parsed =
 const strict = { disallowComments: true, allowTrailingComma: false, allowEmptyContent: false };
 
 const wording: Readonly<Record<string, string>> = {
-  InvalidSymbol: 'This is no JSON value: text needs double quotes',
-  InvalidNumberFormat: 'This is no number',
-  PropertyNameExpected: 'The name of a member is missing here',
-  ValueExpected: 'A value is missing here',
-  ColonExpected: 'A colon is missing here',
-  CommaExpected: 'A comma is missing here',
-  CloseBraceExpected: 'A closing } is missing here',
-  CloseBracketExpected: 'A closing ] is missing here',
-  EndOfFileExpected: 'The value has ended before this',
-  InvalidCommentToken: 'Comments are not JSON: remove them',
-  UnexpectedEndOfComment: 'Comments are not JSON: remove them',
-  UnexpectedEndOfString: 'The closing quotation mark is missing',
-  UnexpectedEndOfNumber: 'The number is not complete',
-  InvalidUnicode: 'After \\u come four digits from 0 to f',
-  InvalidEscapeCharacter: 'A backslash needs one of " \\ / b f n r t u behind it',
-  InvalidCharacter: 'This character has to be written as an escape, such as \\n',
+  InvalidSymbol: 'Invalid value: strings need double quotes',
+  InvalidNumberFormat: 'Invalid number',
+  PropertyNameExpected: 'Expected a field name',
+  ValueExpected: 'Expected a value',
+  ColonExpected: 'Expected a colon',
+  CommaExpected: 'Expected a comma',
+  CloseBraceExpected: 'Expected a closing }',
+  CloseBracketExpected: 'Expected a closing ]',
+  EndOfFileExpected: 'Unexpected text after the value',
+  InvalidCommentToken: 'Comments are not allowed in JSON',
+  UnexpectedEndOfComment: 'Comments are not allowed in JSON',
+  UnexpectedEndOfString: 'Missing closing quotation mark',
+  UnexpectedEndOfNumber: 'Incomplete number',
+  InvalidUnicode: 'Expected four hex digits after \\u',
+  InvalidEscapeCharacter: 'A backslash must be followed by one of " \\ / b f n r t u',
+  InvalidCharacter: 'This character must be escaped, e.g. as \\n',
 };
 
 let last: { readonly source: string; readonly parsed: Parsed } | undefined;
 
-/** Keeps the last result, because the page, the form and each of its edits ask about the same text. */
+/** Caches the last result, because the page, the form and each edit all parse the same text. */
 export function parseJson(source: string): Parsed {
   if (last?.source !== source) last = { source, parsed: parse(source) };
   return last.parsed;
@@ -57,17 +59,17 @@ function parse(source: string): Parsed {
   const mistakes = errors.map(({ error, offset, length }) => ({
     from: Math.min(offset, source.length),
     to: Math.min(offset + Math.max(length, 1), source.length),
-    message: wording[printParseErrorCode(error)] ?? 'This is not JSON',
+    message: wording[printParseErrorCode(error)] ?? 'Invalid JSON',
   }));
   return {
     root: undefined,
-    mistakes: mistakes.length > 0 ? mistakes : [{ from: 0, to: source.length, message: 'There is no value yet' }],
+    mistakes: mistakes.length > 0 ? mistakes : [{ from: 0, to: source.length, message: 'Expected a value' }],
   };
 }
 
 export const textOf = ({ node, source }: Placed): string => source.slice(node.offset, node.offset + node.length);
 
-/** The JavaScript value: good enough to choose a field, but not to write it back. */
+/** The JavaScript value: good enough to choose a control, but too lossy to write back. */
 export const valueOf = ({ node }: Placed): unknown => getNodeValue(node) as unknown;
 
 export type Kind = 'object' | 'array' | 'string' | 'number' | 'boolean' | 'null';
@@ -79,7 +81,7 @@ export interface Member extends Placed {
 
 const known = new WeakMap<Node, ReadonlyMap<string, Member>>();
 
-/** The members by name. The last of two equal names counts. */
+/** The fields by name. For duplicate names, the last one wins. */
 function namedMembers({ node, source }: Placed): ReadonlyMap<string, Member> {
   const kept = known.get(node);
   if (kept) return kept;
@@ -99,7 +101,7 @@ export const itemsOf = ({ node, source }: Placed): readonly Placed[] =>
 
 export const memberOf = (placed: Placed, name: string): Placed | undefined => namedMembers(placed).get(name);
 
-/** The value at a JSON pointer, or its nearest existing parent. */
+/** The value at a JSON Pointer, or its nearest existing ancestor. */
 export function nearest(root: Placed, pointer: string): { readonly placed: Placed; readonly path: Path } {
   let placed = root;
   const path: (string | number)[] = [];
@@ -113,7 +115,7 @@ export function nearest(root: Placed, pointer: string): { readonly placed: Place
   return { placed, path };
 }
 
-/** Formats JSON with indentation. Numbers and strings stay as they are written. */
+/** Pretty-prints JSON, leaving numbers and strings exactly as written. */
 export function pretty(text: string): string {
   const options = { insertSpaces: true, tabSize: 2, eol: '\n' };
   let [out, copied] = ['', 0];
@@ -124,11 +126,11 @@ export function pretty(text: string): string {
   return out + text.slice(copied);
 }
 
-/** Removes white space between values, to compare texts. */
+/** Removes insignificant whitespace, so that texts can be compared. */
 export function compact(text: string): string {
   const scanner = createScanner(text, true);
   let out = '';
-  // Only the end of the text has a token without length.
+  // Only the end-of-file token has zero length.
   for (scanner.scan(); scanner.getTokenLength() > 0; scanner.scan())
     out += text.substr(scanner.getTokenOffset(), scanner.getTokenLength());
   return out;

@@ -15,8 +15,8 @@ const placed = (text: string): Placed => {
   return root;
 };
 
-describe('answers and requests', () => {
-  it('keep what users have stored as it is written', () => {
+describe('readJson and writeJson', () => {
+  it('preserve the exact text of stored values', () => {
     const answer = '{"key":"a","content":{"id":9223372036854775807,"rate":1.0,"content":"\\"}"},"version":3}';
     const read = readJson(answer) as { key: string; content: JsonText; version: number };
     expect(read).toMatchObject({ key: 'a', version: 3 });
@@ -24,7 +24,7 @@ describe('answers and requests', () => {
     expect(writeJson(read)).toBe(answer);
   });
 
-  it('tell scalars, lists and nothing apart', () => {
+  it('distinguish scalars, arrays, null and absent values', () => {
     const read = readJson('{"items":[{"content":1.50},{"content":null},{"before":"x, y","after":[1,{"a":[]}]},{}]}');
     expect(writeJson(read)).toBe(
       '{"items":[{"content":1.50},{"content":null},{"before":"x, y","after":[1,{"a":[]}]},{}]}',
@@ -33,14 +33,14 @@ describe('answers and requests', () => {
   });
 });
 
-describe('an edit of one member', () => {
-  it('leaves all others as they are written', () => {
+describe('editing one field', () => {
+  it('leaves the other fields untouched', () => {
     const edits = setValue(exact, ['port'], '8081');
     expect(edits).toEqual([{ from: exact.indexOf('8080') + 3, to: exact.indexOf('8080') + 4, insert: '1' }]);
     expect(applyEdits(exact, edits)).toBe(exact.replace('8080', '8081'));
   });
 
-  it('adds members and items, takes them away and moves them', () => {
+  it('adds, removes and moves fields and items', () => {
     const added = applyEdits(exact, setValue(exact, ['pool'], '{"max":1.0}'));
     expect(added).toContain('"pool": {\n    "max": 1.0\n  }\n}');
     expect(compact(applyEdits(exact, insertItem(exact, ['hosts', 2], '"c"')))).toContain('["a","b","c"]');
@@ -52,7 +52,7 @@ describe('an edit of one member', () => {
     expect(applyEdits('{}', setValue('{}', ['a'], '1'))).toMatch(/^\{\s*"a": 1\s*\}$/);
   });
 
-  it('stays on the line of a list, and takes the right comma away', () => {
+  it('keeps a single-line array on one line and removes the correct comma', () => {
     const text = '{"ports": [80, 443], "rest": []}';
     expect(applyEdits(text, removeValue(text, ['ports', 1]))).toBe('{"ports": [80], "rest": []}');
     expect(applyEdits(text, removeValue(text, ['ports', 0]))).toBe('{"ports": [443], "rest": []}');
@@ -60,12 +60,12 @@ describe('an edit of one member', () => {
     expect(applyEdits(text, insertItem(text, ['rest', 0], '1'))).toBe('{"ports": [80, 443], "rest": [1]}');
   });
 
-  it('removes a member that stands there twice, or the other one would count', () => {
+  it('removes every duplicate of a field', () => {
     const text = '{"a": 1, "b": 2, "a": 3}';
     expect(applyEdits(text, removeValue(text, ['a']))).toBe('{"b": 2}');
   });
 
-  it('is compared with what was meant before anybody sees it', () => {
+  it('verifies the result against the intended change', () => {
     const withoutLast: ChangeOfParts = (parts) => parts.slice(0, -1);
     const isMeant = (after: string) =>
       isAsMeant(placed('{"ports": [80, 443]}'), placed(after), ['ports', 1], withoutLast);
@@ -74,13 +74,13 @@ describe('an edit of one member', () => {
     ]);
   });
 
-  it('formats without a change of any value', () => {
+  it('pretty-prints without changing any value', () => {
     expect(pretty(compact(exact))).toBe(exact);
   });
 });
 
-describe('what differs', () => {
-  it('is told by pointer, wherever members stand', () => {
+describe('changesBetween', () => {
+  it('reports changes by pointer, regardless of field order', () => {
     const after = '{"port": 1, "rate": 1.00, "id": 9223372036854775807, "hosts": ["a", "c"], "a/b": true}';
     expect(
       changesBetween(placed(exact), placed(after)).map(({ pointer, before, after }) => [pointer, before, after]),
@@ -93,7 +93,7 @@ describe('what differs', () => {
     expect(changesBetween(placed('{"a":1,"b":[1]}'), placed('{"b":[1],"a":1}'))).toEqual([]);
   });
 
-  it('is one change where one item was put into a list', () => {
+  it('reports an inserted array item as a single change', () => {
     const [before, after] = ['{"hosts":["a","b",9223372036854775807]}', '{"hosts":["a","c","b",9223372036854775807]}'];
     expect(changesBetween(placed(before), placed(after))).toEqual([
       { pointer: '/hosts/1', positions: [1], after: '"c"' },
@@ -101,7 +101,7 @@ describe('what differs', () => {
   });
 });
 
-describe('a merge', () => {
+describe('merge', () => {
   const base = '{"port":1,"host":"a","pool":{"min":1.0,"max":2},"old":true}';
   const run = (mine: string, theirs: string, takesMine: readonly string[] = []) => {
     const outcome = merge({ base: placed(base), mine: placed(mine), theirs: placed(theirs) });
@@ -109,28 +109,28 @@ describe('a merge', () => {
     return { text, conflicts: outcome.conflicts.map(({ pointer }) => pointer) };
   };
 
-  it('takes what either has changed, and asks about nothing', () => {
+  it('combines changes to different fields without conflicts', () => {
     const mine = '{"port":2,"host":"a","pool":{"min":1.0,"max":3}}';
     const theirs = '{"port":1,"host":"b","pool":{"min":5.0,"max":2},"old":true,"new":9223372036854775807}';
     const text = '{"port":2,"host":"b","pool":{"min":5.0,"max":3},"new":9223372036854775807}';
     expect(run(mine, theirs)).toEqual({ text, conflicts: [] });
   });
 
-  it('asks about what was removed here and changed there, and keeps a list as one value', () => {
+  it('reports a conflict for a field that one side removed and the other changed, and treats an array of scalars as one value', () => {
     const [mine, theirs] = [base.replace(',"old":true', ''), base.replace('true', 'false')];
     expect(run(mine, theirs)).toEqual({ text: theirs, conflicts: ['/old'] });
     expect(run(mine, theirs, ['/old']).text).toBe(mine);
     expect(run(base.replace('1.0', '[1]'), base.replace('1.0', '[2]')).conflicts).toEqual(['/pool/min']);
   });
 
-  it('asks about members that both have changed, and takes what was decided', () => {
+  it('reports a conflict for a field that both sides changed, and applies the chosen side', () => {
     const [mine, theirs] = [base.replace('"port":1', '"port":2'), base.replace('"port":1', '"port":3')];
     expect(run(mine, theirs)).toEqual({ text: theirs, conflicts: ['/port'] });
     expect(run(mine, theirs, ['/port']).text).toBe(mine);
   });
 });
 
-describe('a merge of lists', () => {
+describe('merging arrays of objects', () => {
   const [one, two, three] = ['{"name":"a","share":1}', '{"name":"b","share":2.0}', '{"name":"c","share":3}'];
   const base = [one, two, three];
   const run = (mine: readonly string[], theirs: readonly string[], takesMine: readonly string[] = []) => {
@@ -146,13 +146,13 @@ describe('a merge of lists', () => {
   it.each([
     ['two entries', [other(one), two, three], [one, two, renamed(three)], [other(one), two, renamed(three)]],
     [
-      'two members of an entry',
+      'two fields of one entry',
       [one, other(two), three],
       [one, renamed(two), three],
       [one, renamed(other(two)), three],
     ],
     [
-      'an entry, and a new one',
+      'an edit and an insertion',
       [one, two, three, '{"name":"d"}'],
       [one, other(two), three],
       [one, other(two), three, '{"name":"d"}'],
@@ -163,13 +163,13 @@ describe('a merge of lists', () => {
       [...base, '{"name":"e"}'],
       [...base, '{"name":"e"}', '{"name":"d"}'],
     ],
-    ['an entry, and one that is gone', [two, three], [one, two, other(three)], [two, other(three)]],
-    ['an entry, and the order', [three, one, two], [one, other(two), three], [three, one, other(two)]],
-  ])('takes %s from both', (_what, mine, theirs, merged) => {
+    ['an edit and a removal', [two, three], [one, two, other(three)], [two, other(three)]],
+    ['an edit and a reordering', [three, one, two], [one, other(two), three], [three, one, other(two)]],
+  ])('merges %s', (_what, mine, theirs, merged) => {
     expect(run(mine, theirs)).toEqual({ rules: merged.join(), asked: [] });
   });
 
-  it('asks only about the value of the entry that both have changed', () => {
+  it('reports a conflict only for the field that both sides changed', () => {
     const [mine, theirs] = [
       [one, other(two), three],
       [one, renamed(two.replace('2.0', '5')), other(three)],
@@ -179,14 +179,14 @@ describe('a merge of lists', () => {
   });
 
   it.each([
-    ['an entry is gone here and changed there', [one, three], [one, other(two), three]],
-    ['both have moved the same entry', [two, three, one], [two, one, three]],
-  ])('asks about the whole list if %s', (_what, mine, theirs) => {
+    ['one side removed an entry and the other changed it', [one, three], [one, other(two), three]],
+    ['both sides moved the same entry', [two, three, one], [two, one, three]],
+  ])('reports a conflict for the whole array if %s', (_what, mine, theirs) => {
     expect(run(mine, theirs)).toEqual({ rules: theirs.join(), asked: ['/rules'] });
     expect(run(mine, theirs, ['/rules']).rules).toBe(mine.join());
   });
 
-  it('asks about a whole entry if others were added, because it may be another one', () => {
+  it('reports a conflict for a whole entry if others were inserted, because its identity is uncertain', () => {
     const [mine, theirs] = [
       [one, other(two), three],
       ['{"name":"0"}', one, renamed(two), three],
@@ -196,14 +196,14 @@ describe('a merge of lists', () => {
   });
 });
 
-describe('a mistake', () => {
+describe('syntax errors', () => {
   it.each([
     ['{"a": 1,}', /name|value/i],
     ["{'a': 1}", /double quotes/],
     ['{"a" 1}', /colon/],
-    ['', /missing|no value/],
+    ['', /Expected a value/],
     ['{"a": 1} // why', /Comments/],
-  ])('in %s is told where it is', (text, message) => {
+  ])('are described for %s', (text, message) => {
     const { root, mistakes } = parseJson(text);
     expect(root).toBeUndefined();
     expect(mistakes[0]?.message).toMatch(message);

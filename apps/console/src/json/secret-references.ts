@@ -3,12 +3,12 @@ import type { Change } from './json-changes';
 import type { Path, Placed } from './json-tree';
 import { itemsOf, membersOf, parseJson } from './json-tree';
 
-/** `{"$secret": "name"}` in a JSON text. A text within JSON has backslashes before its quotes, so this is in none. */
+/** Matches `{"$secret": "name"}` in JSON text. It cannot match inside a string, where the quotes are escaped. */
 const written = /\{\s*"\$secret"\s*:\s*("(?:[^"\\]|\\.)+")\s*\}/g;
 
 export const referenceTo = (name: string): string => JSON.stringify({ $secret: name });
 
-/** The name of the secret that a value refers to. */
+/** The name of the secret that a value references. */
 export function secretIn(placed: Placed): string | undefined {
   const [only, ...others] = membersOf(placed);
   const name: unknown = only?.name === '$secret' && others.length === 0 ? only.node.value : undefined;
@@ -29,15 +29,15 @@ export function placesOfSecrets(text: string): ReadonlySet<string> {
   return new Set(root && placesIn(root, []));
 }
 
-/** With a text in the place of each reference, as services get it. */
+/** Replaces each reference with a placeholder string, since services receive a string there. */
 export const withTexts = (text: string): string => text.replaceAll(written, '$1');
 
-/** For people, who read `secret "db"` in the place of each reference. This is no JSON any more. */
+/** Replaces each reference with `secret "db"` for display. The result is not valid JSON. */
 export const sayingSecrets = (text: string): string => text.replaceAll(written, 'secret $1');
 
 const ofName = /\/\$secret$/;
 
-/** The same for a change, also where a place refers to another secret than before. */
+/** Formats the references in a change for display, including a switch from one secret to another. */
 export function sayingChange<Shown extends Change>({ pointer, before, after, ...others }: Shown) {
   const isOther = ofName.test(pointer) && before !== undefined && after !== undefined;
   const say = (text: string | undefined): string | undefined =>
@@ -50,7 +50,7 @@ export function sayingChange<Shown extends Change>({ pointer, before, after, ...
   };
 }
 
-/** Where a reference takes the place of a text, which the history keeps. */
+/** The pointers at which a reference replaces a plaintext string, which remains in the history. */
 export const replacedTexts = (changes: readonly Change[]): readonly string[] =>
   changes.flatMap(({ pointer, before = '', after = '' }) =>
     /^"./.test(before) && before !== '""' && secretIn(parseJson(after).root ?? nothing) !== undefined ? pointer : [],

@@ -9,10 +9,10 @@ import { tellDone, tellTrouble } from '../ui/notices';
 
 const longestTitle = 200;
 
-/** The title of a request, which says what it is about to those who have many of them. */
+/** Truncates a change request title to the maximum length. */
 export const shortTitle = (title: string): string => truncate(title, longestTitle);
 
-export const approvalsOf = (count: number): string => (count === 1 ? 'one approval' : `${count} approvals`);
+export const approvalsOf = (count: number): string => (count === 1 ? '1 approval' : `${count} approvals`);
 
 function Outcome({ request }: { request: WholeRequest }) {
   const { state, publishAt, until, timeZone, approvalsNeeded, approvals } = request;
@@ -21,14 +21,14 @@ function Outcome({ request }: { request: WholeRequest }) {
       , until <Moment time={until} timeZone={timeZone} />
     </>
   );
-  if (state === 'published') return <>It is published{end}.</>;
+  if (state === 'published') return <>Published{end}.</>;
   const missing = approvalsNeeded - approvals.length;
   return (
     <>
-      {missing > 0 ? `Your request waits for ${approvalsOf(missing)}` : 'Your request waits'}
+      {missing > 0 ? `Your change request is waiting for ${approvalsOf(missing)}` : 'Your change request is pending'}
       {publishAt !== null && (
         <>
-          {missing > 0 ? ', then until ' : ' until '}
+          {missing > 0 ? ' and is scheduled for ' : ' until '}
           <Moment time={publishAt} timeZone={timeZone} />
         </>
       )}
@@ -39,7 +39,7 @@ function Outcome({ request }: { request: WholeRequest }) {
 
 const staysMs = 15_000;
 
-/** Says what became of a request that was just left, with the way to it. */
+/** Reports the state of a newly opened change request, with a link to it. */
 export function tellAsked(request: WholeRequest): void {
   spreadRequest(request);
   const message = (
@@ -51,7 +51,7 @@ export function tellAsked(request: WholeRequest): void {
         underline="always"
         inherit
       >
-        See the request
+        View change request
       </TextLink>
     </>
   );
@@ -59,8 +59,8 @@ export function tellAsked(request: WholeRequest): void {
 }
 
 /**
- * For changes that have no dialog of their own: if the project takes them only with approvals, the message says so, and
- * asks for them when the user wants that.
+ * Error handler for changes that have no dialog. If the project requires approval, the notification offers to open a
+ * change request.
  */
 export function tellRefusal(error: unknown, wanted: () => RequestDraft | Promise<RequestDraft>): void {
   if (!hasCode(error, 'approval-required')) return tellTrouble(error);
@@ -68,8 +68,8 @@ export function tellRefusal(error: unknown, wanted: () => RequestDraft | Promise
     const body = await wanted();
     return persistently((header) => leaveRequest(body, header));
   };
-  tellTrouble(new Error('Other people have to approve this first.'), {
-    label: 'Ask for approval',
+  tellTrouble(new Error('This change requires approval.'), {
+    label: 'Request approval',
     run: () => void ask().then(tellAsked, tellTrouble),
   });
 }

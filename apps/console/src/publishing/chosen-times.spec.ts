@@ -1,28 +1,26 @@
 import { incomplete, toField } from '../ui/local-time';
 import { mistakeIn, noTimes, toRequest } from './chosen-times';
 
-describe('the times of a request', () => {
+describe('the schedule of a change request', () => {
   const now = Date.parse('2026-01-31T12:00');
 
-  it('are those that somebody has typed, by their own clock', () => {
+  it("uses the entered times in the user's time zone", () => {
     const times = { publishAt: '2026-02-01T09:00', until: '2026-07-01T09:30' };
     const { publishAt, until } = toRequest(times);
     expect([publishAt, until].map(toField)).toEqual([times.publishAt, times.until]);
     expect(toRequest(noTimes)).toEqual({ publishAt: null, until: null, timeZone: null });
   });
 
-  it('lie in the future, one after the other', () => {
+  it('must be in the future and in order', () => {
     const mistake = (publishAt: string, until: string) => mistakeIn({ publishAt, until }, undefined, now);
     expect(mistake('2026-01-31T11:59', '')).toContain('future');
-    expect(mistake('2026-02-02T09:00', '2026-02-01T09:00')).toContain('after it begins');
-    expect(mistake('', '2026-01-31T11:00')).toContain('after it begins');
+    expect(mistake('2026-02-02T09:00', '2026-02-01T09:00')).toContain('after the publish time');
+    expect(mistake('', '2026-01-31T11:00')).toContain('after the publish time');
     expect(mistake('2026-02-01T09:00', '2026-02-02T09:00')).toBeUndefined();
   });
 
-  it('are complete', () => {
+  it('rejects incomplete or invalid times', () => {
     for (const until of [incomplete, '0020-02-02T09:00', '2026-02-30T09:00'])
-      expect(mistakeIn({ publishAt: '2026-02-01T09:00', until }, undefined, now)).toBe(
-        'Correct or clear “Take back at”',
-      );
+      expect(mistakeIn({ publishAt: '2026-02-01T09:00', until }, undefined, now)).toBe('Correct or clear “Expires at”');
   });
 });

@@ -3,7 +3,7 @@ import { DateTimeInput } from '../ui/date-time-input';
 import { fieldError, fromField, toField } from '../ui/local-time';
 import { ownTimeZone } from '../ui/moment';
 
-/** As the fields of a browser have them: by the clock of the user, without a time zone. */
+/** The raw input values: local time, without a time zone. */
 export interface Times {
   readonly publishAt: string;
   readonly until: string;
@@ -11,7 +11,7 @@ export interface Times {
 
 export const noTimes: Times = { publishAt: '', until: '' };
 
-const labels = { publishAt: 'Publish at', until: 'Take back at' } as const;
+const labels = { publishAt: 'Publish at', until: 'Expires at' } as const;
 
 /** The times of a change request that is being edited. */
 type SavedTimes = Readonly<Record<keyof Times | 'timeZone', string | null>>;
@@ -19,8 +19,8 @@ type SavedTimes = Readonly<Record<keyof Times | 'timeZone', string | null>>;
 const nothingSaved: SavedTimes = { publishAt: null, until: null, timeZone: null };
 
 /**
- * The fields of a change request. An untouched time is kept exactly, because a field has no seconds and cannot express
- * the second occurrence of a repeated hour.
+ * Converts the inputs to change request fields. An untouched time is kept exactly, because the input has no seconds and
+ * cannot express the second occurrence of a repeated hour.
  */
 export function toRequest(times: Times, saved = nothingSaved): SavedTimes {
   const isUntouched = (name: keyof Times): boolean => times[name] === toField(saved[name]);
@@ -31,33 +31,33 @@ export function toRequest(times: Times, saved = nothingSaved): SavedTimes {
   return { publishAt, until, timeZone: (publishAt ?? until) === null ? null : ownTimeZone() };
 }
 
-/** Why these times cannot be submitted. */
+/** Returns the reason why these times cannot be submitted, if any. */
 export function mistakeIn(times: Times, saved = nothingSaved, now = Date.now()): string | undefined {
   for (const name of ['publishAt', 'until'] as const)
     if (fieldError(times[name]) !== undefined) return `Correct or clear “${labels[name]}”`;
   const { publishAt, until } = toRequest(times, saved);
   const start = publishAt === null ? now : Date.parse(publishAt);
-  if (publishAt !== null && start <= now) return 'It can begin only in the future';
-  return until !== null && Date.parse(until) <= start ? 'It has to end after it begins' : undefined;
+  if (publishAt !== null && start <= now) return 'The publish time must be in the future';
+  return until !== null && Date.parse(until) <= start ? 'The expiry must be after the publish time' : undefined;
 }
 
 interface ChosenTimesProps {
   readonly times: Times;
   readonly saved?: SavedTimes;
   readonly onChange: (times: Times) => void;
-  /** The field that the user asked for. */
+  /** The field to focus. */
   readonly first?: keyof Times;
   readonly needsApproval: boolean;
 }
 
-/** When a change is published, and when it is taken back. */
+/** Inputs for when a change is published and when it expires. */
 export const ChosenTimes = ({ times, saved, onChange, first, needsApproval }: ChosenTimesProps) => (
   <Group align="flex-start">
     <DateTimeInput
       label={labels.publishAt}
       instant={saved?.publishAt}
-      description={needsApproval ? 'Empty: when it is approved' : 'Empty: now'}
-      className="grows"
+      description={needsApproval ? 'Leave empty to publish on approval' : 'Leave empty to publish now'}
+      className="grow"
       autoFocus={first === 'publishAt'}
       value={times.publishAt}
       onChange={(publishAt) => onChange({ ...times, publishAt })}
@@ -65,8 +65,8 @@ export const ChosenTimes = ({ times, saved, onChange, first, needsApproval }: Ch
     <DateTimeInput
       label={labels.until}
       instant={saved?.until}
-      description="Empty: it stays"
-      className="grows"
+      description="Leave empty for a permanent change"
+      className="grow"
       autoFocus={first === 'until'}
       value={times.until}
       onChange={(until) => onChange({ ...times, until })}

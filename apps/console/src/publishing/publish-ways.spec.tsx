@@ -8,7 +8,7 @@ const path = '/v1/projects/p1';
 const request = { id: 'r1', state: 'open', projectIds: ['p1'], approvals: [], approvalsNeeded: 1 };
 const wanted = { title: 'cart: port', items: [] };
 
-/** What the console has asked the node to write. */
+/** The bodies of the POST requests that the console has sent. */
 const written = (): readonly unknown[] =>
   jest
     .mocked(fetch)
@@ -16,7 +16,7 @@ const written = (): readonly unknown[] =>
       method === 'POST' ? [JSON.parse(String(body)) as unknown] : [],
     );
 
-describe('the ways to publish', () => {
+describe('PublishActions', () => {
   afterEach(() => jest.restoreAllMocks());
 
   const open = (approvals: number, { role = 'editor', error }: { role?: string; error?: Error } = {}) => {
@@ -42,15 +42,15 @@ describe('the ways to publish', () => {
   };
   const button = (name: string) => screen.findByRole('button', { name });
 
-  it('are at once and at chosen times where nobody has to approve', async () => {
+  it('publishes immediately or on a schedule in an unprotected project', async () => {
     const { user, published, asked } = open(0);
     await user.click(await button('Publish'));
     expect(published).toHaveBeenCalledWith(undefined);
-    await user.click(await button('Choose times'));
-    await user.click(await screen.findByRole('menuitem', { name: /^For a limited time/ }));
-    const then = await button('Publish then');
+    await user.click(await button('Scheduling options'));
+    await user.click(await screen.findByRole('menuitem', { name: /^Set an expiry/ }));
+    const then = await button('Schedule');
     expect(then).toHaveProperty('disabled', true);
-    await user.type(screen.getByLabelText('Take back at'), '2999-01-31T09:00');
+    await user.type(screen.getByLabelText('Expires at'), '2999-01-31T09:00');
     await user.click(then);
     expect(asked).toHaveBeenCalledTimes(1);
     const { timeZone } = new Intl.DateTimeFormat().resolvedOptions();
@@ -58,29 +58,29 @@ describe('the ways to publish', () => {
     expect(written()).toEqual([{ ...wanted, publishAt: null, until, timeZone }]);
   });
 
-  it('begin with others in a protected project', async () => {
+  it('requests approval in a protected project', async () => {
     const { user, published, asked } = open(1);
-    await user.click(await button('Ask for approval'));
+    await user.click(await button('Request approval'));
     expect(written()).toEqual([{ ...wanted, publishAt: null, until: null, timeZone: null }]);
     expect([published.mock.calls, asked.mock.calls.length]).toEqual([[], 1]);
     expect(screen.queryByRole('button', { name: /^(Publish|Emergency)/ })).toBeNull();
   });
 
-  it('lead past them only in an emergency, for whom the project allows it, and with a reason', async () => {
+  it('allows an emergency change only for permitted roles, and only with a reason', async () => {
     const { user, published } = open(1, { role: 'admin' });
     await user.click(await button('Emergency…'));
     const alone = await button('Publish without approval');
     await user.click(alone);
     expect(published).not.toHaveBeenCalled();
-    await user.type(screen.getByLabelText('Why can it not wait for approval?'), 'Checkout is down.');
+    await user.type(screen.getByLabelText('Reason for bypassing approval'), 'Checkout is down.');
     await user.click(alone);
     expect(published).toHaveBeenCalledWith('Checkout is down.');
   });
 
-  it('lead to others when the project was protected meanwhile', async () => {
+  it('offers to request approval if the project was protected in the meantime', async () => {
     const { user, asked } = open(0, { error: new Problem('approval-required', 'Ask with POST /v1/requests', 403) });
-    expect((await screen.findByRole('alert')).textContent).toContain('nothing that you typed is lost');
-    await user.click(await button('Ask for approval'));
+    expect((await screen.findByRole('alert')).textContent).toContain('Your edits are not lost');
+    await user.click(await button('Request approval'));
     expect(asked).toHaveBeenCalledTimes(1);
   });
 });

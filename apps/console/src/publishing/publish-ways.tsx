@@ -17,48 +17,48 @@ import type { Times } from './chosen-times';
 import { ChosenTimes, mistakeIn, noTimes, toRequest } from './chosen-times';
 import { useProtection } from './use-protection';
 
-/** At once or as soon as others approve, at chosen times, or at once in spite of a protection. */
+/** Publish normally (immediately or on approval), on a schedule, or as an emergency change that bypasses approval. */
 type Way = 'usual' | keyof Times | 'emergency';
 
 interface PublishWaysProps {
   readonly projectId: string;
-  /** What happens at once, as its button says it. */
+  /** The label of the button that applies the change immediately. */
   readonly label: string;
   readonly onPublish: (emergency?: string) => void;
   readonly isPublishing: boolean;
-  /** Why it was refused, if it was. */
+  /** The error from the last attempt, if any. */
   readonly error: unknown;
-  /** The same change as a request. */
+  /** Builds a change request for the same change. */
   readonly wanted: () => RequestDraft | Promise<RequestDraft>;
-  /** Called when a request was left. */
+  /** Called after a change request is opened. */
   readonly onAsked: () => void;
-  /** Undefined where there is nothing to go back to. */
+  /** Undefined if there is no previous step. */
   readonly onBack?: (() => void) | undefined;
   readonly back?: string;
-  /** If the node has said it. Otherwise it depends on the project. */
+  /** Set if the node has already decided. Otherwise the project's protection applies. */
   readonly needsApproval?: boolean | undefined;
   readonly hindrance?: string | undefined;
   readonly disabled?: boolean;
-  /** False while the hindrance may be outdated, because the last edit is being checked. */
+  /** False while the last edit is being validated, so `disabledReason` may be stale. */
   readonly isChecked?: boolean;
   readonly color?: string;
   readonly title?: string;
   readonly ref?: Ref<HTMLButtonElement>;
-  /** What stands before the buttons instead of who runs the configs. */
+  /** Shown before the buttons, in place of the connected instances. */
   readonly children?: ReactNode;
 }
 
-/** The last line of a dialog that changes configs: does it at once, or leaves a request that waits. */
+/** The footer of a dialog that changes configs. Publishes immediately or opens a change request. */
 export function PublishWays({ projectId, label, error, wanted, onPublish, onAsked, ...props }: PublishWaysProps) {
   const { hindrance, disabled = false, isChecked = true, children = <Audience projectId={projectId} /> } = props;
   const { isKnown, approvals, mayBeUrgent } = useProtection(projectId);
   const [way, setWay] = useState<Way>('usual');
-  /** Whether the user has been at another way, and looks for where they were. */
+  /** Whether the user has just returned from another mode, so that the focus can be restored. */
   const [isBack, setIsBack] = useState(false);
   const [times, setTimes] = useState(noTimes);
   const [reason, setReason] = useState('');
   const isRefused = hasCode(error, 'approval-required');
-  // The project was protected after the page had asked.
+  // The project was protected after the page loaded its protection settings.
   useEffect(() => void (isRefused && queries.invalidateQueries(protection(projectId))), [isRefused, projectId]);
   const ask = useChange(
     async (_input: undefined, header) => leaveRequest({ ...(await wanted()), ...toRequest(times) }, header),
@@ -66,10 +66,10 @@ export function PublishWays({ projectId, label, error, wanted, onPublish, onAske
   );
   const isUrgent = way === 'emergency';
   const isTimed = way === 'publishAt' || way === 'until';
-  // What the user could undo alone now needs approvals at another time.
+  // An undo that needs no approval right now does need it when scheduled.
   const needsApproval = isRefused || ((isTimed ? undefined : props.needsApproval) ?? approvals > 0);
   const isAtOnce = isUrgent || (way === 'usual' && !needsApproval);
-  const missing = isUrgent && reason.trim() === '' ? 'Say why' : isTimed ? missingIn(times) : undefined;
+  const missing = isUrgent && reason.trim() === '' ? 'Enter a reason' : isTimed ? missingIn(times) : undefined;
   const why = hindrance ?? missing;
   const isHindered = disabled || why !== undefined;
   const { decide, isWaiting } = useDecision(isChecked, () => {
@@ -84,7 +84,7 @@ export function PublishWays({ projectId, label, error, wanted, onPublish, onAske
     ask.reset();
   };
   const button = {
-    // So that Enter in a field of a form does the same.
+    // A submit button, so that Enter in a form field triggers it.
     ...{ type: 'submit' as const, ref: props.ref, title: props.title, onClick: decide, hindrance: why, isChecked },
     ...{ disabled: disabled || !isKnown, loading: props.isPublishing || ask.isPending || isWaiting },
   };
@@ -93,8 +93,8 @@ export function PublishWays({ projectId, label, error, wanted, onPublish, onAske
       {isTimed && <ChosenTimes {...{ times, needsApproval }} first={way} onChange={setTimes} />}
       {isUrgent && (
         <TextInput
-          label="Why can it not wait for approval?"
-          description="Everybody sees this, until somebody else has looked at the change."
+          label="Reason for bypassing approval"
+          description="Visible to everyone. The change stays flagged until another editor acknowledges it."
           maxLength={500}
           autoFocus
           value={reason}
@@ -102,7 +102,9 @@ export function PublishWays({ projectId, label, error, wanted, onPublish, onAske
         />
       )}
       {isRefused && !isUrgent ? (
-        <Trouble error={new Error('Other people have to approve this. Ask them: nothing that you typed is lost.')} />
+        <Trouble
+          error={new Error('This change requires approval. Your edits are not lost: request approval to continue.')}
+        />
       ) : (
         Boolean(error) && <Trouble error={error} />
       )}
@@ -110,7 +112,7 @@ export function PublishWays({ projectId, label, error, wanted, onPublish, onAske
       <Group justify="flex-end" gap="sm" className="foot">
         <div className="audience">
           {children}
-          {needsApproval && !isUrgent && <span className="why">Needs {approvalsOf(Math.max(approvals, 1))}</span>}
+          {needsApproval && !isUrgent && <span className="hint">Requires {approvalsOf(Math.max(approvals, 1))}</span>}
         </div>
         {way === 'usual' && needsApproval && mayBeUrgent && (
           <Button variant="subtle" color="gray" px="xs" onClick={() => choose('emergency')} disabled={disabled}>
@@ -128,7 +130,7 @@ export function PublishWays({ projectId, label, error, wanted, onPublish, onAske
               {isUrgent ? `${label} without approval` : label}
             </PublishButton>
           ) : (
-            <ChangeButton {...button}>{needsApproval ? 'Ask for approval' : `${label} then`}</ChangeButton>
+            <ChangeButton {...button}>{needsApproval ? 'Request approval' : 'Schedule'}</ChangeButton>
           )}
           {way === 'usual' && (
             <OtherWays onChoose={choose} isFocused={isBack} isDisabled={disabled || hindrance !== undefined} />
@@ -154,8 +156,8 @@ const OtherWays = ({ onChoose, isFocused, isDisabled }: OtherWaysProps) => (
       <ActionIcon
         variant="default"
         size={36}
-        aria-label="Choose times"
-        title="At a time, or for a limited time"
+        aria-label="Scheduling options"
+        title="Schedule this change or set an expiry"
         autoFocus={isFocused}
         disabled={isDisabled}
       >
@@ -163,8 +165,8 @@ const OtherWays = ({ onChoose, isFocused, isDisabled }: OtherWaysProps) => (
       </ActionIcon>
     </Menu.Target>
     <Menu.Dropdown>
-      <Menu.Item onClick={() => onChoose('publishAt')}>At a time…</Menu.Item>
-      <Menu.Item onClick={() => onChoose('until')}>For a limited time…</Menu.Item>
+      <Menu.Item onClick={() => onChoose('publishAt')}>Publish later…</Menu.Item>
+      <Menu.Item onClick={() => onChoose('until')}>Set an expiry…</Menu.Item>
     </Menu.Dropdown>
   </Menu>
 );

@@ -7,15 +7,15 @@ import { tellDone } from '../ui/notices';
 import { tellRefusal } from './asked';
 
 interface TakeBack {
-  /** The keys of the data to read again afterwards. */
+  /** The query keys to invalidate afterwards. */
   readonly changes: readonly QueryKey[];
-  /** What its message says afterwards. */
+  /** The success message. */
   readonly done: string;
-  /** The same as a request, if others have to approve it. */
+  /** Builds a change request for the undo, in case it requires approval. */
   readonly wanted: (changesetId: string) => Promise<RequestDraft>;
 }
 
-/** Undoes changesets from a message. The newest comes first, because each is based on those before it. */
+/** Undoes changesets from a notification's Undo button. Newest first, because each builds on the previous ones. */
 export async function takeBack(changesetIds: readonly string[], { changes, done, wanted }: TakeBack): Promise<void> {
   let current = '';
   try {

@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { permissions } from '../api/queries';
 import { protection } from '../api/requests';
 
-/** What a change needs in this project, and whether the user may make it alone in an emergency. */
+/** The approvals that a change requires in this project, and whether the user may make an emergency change. */
 export function useProtection(projectId: string) {
   const { data: rules, isError } = useQuery(protection(projectId));
   const { data: may } = useQuery(permissions(projectId));
@@ -10,7 +10,7 @@ export function useProtection(projectId: string) {
   const isAdmin = may?.isAdmin === true || may?.role === 'admin';
   const isUrgentFor = { admin: isAdmin, editor: isAdmin || may?.role === 'editor', nobody: false };
   return {
-    /** After an error, the node says it when it gets the change. */
+    /** If loading failed, let the user proceed: the node enforces protection anyway. */
     isKnown: rules !== undefined || isError,
     approvals,
     mayBeUrgent: approvals > 0 && rules !== undefined && isUrgentFor[rules.emergency],

@@ -17,15 +17,15 @@ const { storedSchemas } = jest.requireActual<{ storedSchemas: () => readonly { n
 const namesIn = (inner: readonly InnerRule[]): readonly string[] =>
   inner.flatMap(({ name, rule }) => [...(name === undefined ? [] : [name]), ...namesIn(innerRulesOf(rule))]);
 
-describe('the table of', () => {
+describe('the table for the schema', () => {
   it.each(storedSchemas().map(({ name, text }) => [name, text]))(
-    '%s has a row for each value, and changes nothing by being there',
+    '%s has a row for each value and does not edit the text',
     (_name, text) => {
       const root = parseJson(text).root as Placed;
       const form = {
         Field,
         edit: () => {
-          throw new Error('A table that is only opened has changed the text.');
+          throw new Error('Rendering the table must not edit the text.');
         },
         errors: new Subject(new Map<string, never>()),
         isReadOnly: false,
@@ -33,7 +33,7 @@ describe('the table of', () => {
         added: { pointer: undefined },
       };
       const { definitions } = definitionsIn(root);
-      const whole = { rule: ruleAt(root, []), name: 'The config', isRequired: false };
+      const whole = { rule: ruleAt(root, []), name: 'Root', isRequired: false };
       const html = renderToStaticMarkup(
         createElement(
           FormProvider,
@@ -46,7 +46,7 @@ describe('the table of', () => {
         ),
       );
       const names = namesIn([whole, ...definitions]);
-      expect(html.match(/aria-label="Kind of /g)?.length ?? 0).toBeGreaterThanOrEqual(names.length);
+      expect(html.match(/aria-label="Type of /g)?.length ?? 0).toBeGreaterThanOrEqual(names.length);
       expect(names.length).toBeGreaterThan(1);
     },
   );

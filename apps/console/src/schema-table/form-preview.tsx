@@ -12,15 +12,15 @@ import { sampleOf } from './sample';
 interface FormPreviewProps {
   /** The schema as JSON. */
   readonly text: string;
-  /** The schemas to which it refers. */
+  /** The schemas that it references. */
   readonly others: SchemaBundle['others'];
-  /** The values in the form. Without them, it shows what the schema proposes. */
+  /** The values to show. Defaults to a sample generated from the schema. */
   readonly values?: string | undefined;
 }
 
-/** The form that a schema makes, while the schema is edited. What is typed into it is stored nowhere. */
+/** A live preview of the form for the schema being edited. Input is not saved. */
 export function FormPreview({ text, others, values }: FormPreviewProps) {
-  // The form follows when there is time, so that nobody waits for it while typing.
+  // Deferred, so that rendering the preview never slows down typing.
   const schema = useDeferredValue(text);
   const bundle = useMemo(
     (): SchemaBundle => ({ root: JSON.parse(schema) as SchemaBundle['root'], others, rounded: findRounded(schema) }),
@@ -37,9 +37,9 @@ export function FormPreview({ text, others, values }: FormPreviewProps) {
     document.restart(sample);
   }, [sample, shown, document]);
   return (
-    <section className="schema-preview" aria-label="The form that it makes">
-      <h2>The form that it makes</h2>
-      <p>Try it: what you type here is not stored.</p>
+    <section className="schema-preview" aria-label="Form preview">
+      <h2>Form preview</h2>
+      <p>Try it out. Nothing you enter here is saved.</p>
       {root && <ConfigForm document={document} root={root} schema={bundle} errors={errors} isReadOnly={false} />}
     </section>
   );

@@ -4,21 +4,21 @@ import { useForm, useUnfinished } from '../form/form-context';
 interface HeldInputProps {
   readonly label: string;
   readonly value: string;
-  /** Changes the schema, or returns why it cannot. Then the text stays in the field until it can. */
+  /** Updates the schema, or returns an error message. Rejected text stays in the input until it is valid. */
   readonly onType: (next: string) => string | undefined;
   readonly className?: string;
   readonly placeholder?: string;
-  /** The place in the schema that gets the focus when it was just added. */
+  /** The input's pointer in the schema. The input takes the focus if that value was just added. */
   readonly pointer?: string;
 }
 
-/** A field of the table of a schema. What cannot be in the schema yet stays in the field only. */
+/** An input in the schema table that buffers its text until it is valid for the schema. */
 export function HeldInput({ label, value, onType, className, placeholder, pointer }: HeldInputProps) {
   const { isReadOnly, added } = useForm();
   const control = useRef<HTMLInputElement>(null);
   const id = useId();
   const [held, setHeld] = useState<{ readonly typed: string; readonly instead: string; readonly why: string }>();
-  // Other changes of the value, such as an undo, replace the typed text.
+  // An external change to the value, such as an undo, discards the typed text.
   const mistake = held?.instead === value ? held : undefined;
   useUnfinished(mistake !== undefined);
   useEffect(() => {
@@ -47,7 +47,7 @@ export function HeldInput({ label, value, onType, className, placeholder, pointe
         onChange={({ currentTarget }) => change(currentTarget.value)}
       />
       {mistake && (
-        <span id={id} role="alert" className="wrong">
+        <span id={id} role="alert" className="error">
           {mistake.why}
         </span>
       )}

@@ -3,7 +3,7 @@ import { memberOf } from '../json/json-tree';
 import type { Rule } from './rule';
 import { setKeyword } from './rule-edits';
 
-/** The description of a value, which its form shows. */
+/** Edits a field's `description`, which the form shows as help text. */
 export function HelpText({ rule: { path, placed }, name }: { readonly rule: Rule; readonly name: string }) {
   const { edit, isReadOnly } = useForm();
   const description = memberOf(placed, 'description')?.node.value as unknown;
@@ -16,7 +16,7 @@ export function HelpText({ rule: { path, placed }, name }: { readonly rule: Rule
     <textarea
       dir="auto"
       rows={1}
-      aria-label={`Help text of ${name}`}
+      aria-label={`Help text for ${name}`}
       placeholder={isReadOnly ? undefined : 'Help text'}
       readOnly={isReadOnly}
       data-empty={value === '' || undefined}

@@ -4,7 +4,7 @@ import { kindNames } from './rule';
 import { changeKind } from './rule-edits';
 import { useTable } from './table-context';
 
-/** What a value is: text, a number, a group, or what a shared rule says. */
+/** Selects a field's type: text, number, object and so on, or a shared definition. */
 export function KindSelect({ rule, name }: { readonly rule: Rule; readonly name: string }) {
   const { edit, isReadOnly } = useForm();
   const { shared } = useTable();
@@ -16,12 +16,12 @@ export function KindSelect({ rule, name }: { readonly rule: Rule; readonly name:
   const reference = shared.find((each) => each.name === definition)?.reference;
   return (
     <select
-      aria-label={`Kind of ${name}`}
+      aria-label={`Type of ${name}`}
       disabled={isReadOnly}
       value={reference ?? kind}
       onChange={({ currentTarget }) => change(currentTarget.value)}
     >
-      {kind === '' && <option value="">Written in JSON</option>}
+      {kind === '' && <option value="">Defined in JSON</option>}
       {kind === 'shared' && reference === undefined && <option value="shared">{definition}</option>}
       {Object.entries(kindNames).map(([each, words]) => (
         <option key={each} value={each}>
@@ -29,7 +29,7 @@ export function KindSelect({ rule, name }: { readonly rule: Rule; readonly name:
         </option>
       ))}
       {shared.length > 0 && (
-        <optgroup label="Shared rules">
+        <optgroup label="Shared definitions">
           {shared.map((each) => (
             <option key={each.name} value={each.reference}>
               {each.name}

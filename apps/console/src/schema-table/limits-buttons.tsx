@@ -13,7 +13,10 @@ interface LimitsButtonsProps {
   readonly onOpen: (isOpen: boolean) => void;
 }
 
-/** The limits of a value in words, which open their fields, and the way to what only JSON can show. */
+/**
+ * A summary of a field's constraints that expands their inputs, plus a link to the JSON for keywords that the table
+ * cannot show.
+ */
 export function LimitsButtons({ rule, name, isOpen, onOpen }: LimitsButtonsProps) {
   const { isReadOnly } = useForm();
   const { showJson } = useTable();
@@ -28,10 +31,12 @@ export function LimitsButtons({ rule, name, isOpen, onOpen }: LimitsButtonsProps
           className="quiet"
           data-empty={words === '' || undefined}
           aria-expanded={isOpen}
-          aria-label={words || isReadOnly ? `Limits of ${name}: ${words || 'none'}` : `Set limits of ${name}`}
+          aria-label={
+            words || isReadOnly ? `Constraints for ${name}: ${words || 'none'}` : `Add constraints for ${name}`
+          }
           onClick={() => onOpen(!isOpen)}
         >
-          <Written>{words || (isReadOnly ? 'none' : 'Set limits')}</Written>
+          <Written>{words || (isReadOnly ? 'none' : 'Add constraints')}</Written>
         </button>
       )}
       {(first !== undefined || !kind) && (
@@ -39,10 +44,10 @@ export function LimitsButtons({ rule, name, isOpen, onOpen }: LimitsButtonsProps
           type="button"
           className="quiet written-in-json"
           title={hidden.join(', ')}
-          aria-label={`Written in JSON: ${name}`}
+          aria-label={`Defined in JSON: ${name}`}
           onClick={() => showJson(first === undefined ? path : [...core, first])}
         >
-          Written in JSON
+          Defined in JSON
         </button>
       )}
     </>
@@ -51,15 +56,15 @@ export function LimitsButtons({ rule, name, isOpen, onOpen }: LimitsButtonsProps
 
 const mostShown = 60;
 
-/** The limits of a rule, without its kind. */
+/** Summarizes a rule's constraints, without its type. */
 function inWords(rule: Rule): string {
   const schema = schemaOf(rule);
   const choices = rule.kind === 'choice' ? (schema['enum'] as readonly string[]).join(', ') : '';
   return [
     shorten(choices, mostShown),
     limitsInWords(schema, true),
-    schema['additionalProperties'] === false && 'no other names',
-    rule.mayBeNothing && 'or no value',
+    schema['additionalProperties'] === false && 'no additional fields',
+    rule.mayBeNothing && 'nullable',
   ]
     .filter(Boolean)
     .join(' · ');

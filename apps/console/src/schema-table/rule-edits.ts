@@ -6,7 +6,7 @@ import { itemsOf, kindOf, memberOf, membersOf, nearest, parseJson } from '../jso
 import type { Rule, RuleKind } from './rule';
 import { refusing, requiredIn, shownLimits } from './rule';
 
-/** Changes the text of a schema, and nothing in it but what is meant. */
+/** A minimal edit of a schema's text. */
 export type SchemaChange = (text: string) => readonly TextEdit[];
 
 const at = (text: string, path: Path): Placed | undefined => {
@@ -20,7 +20,7 @@ const inOrder =
   (text) =>
     inSteps(text, steps);
 
-/** `true` allows everything and has no members, so it becomes `{}` first. */
+/** The schema `true` has no keywords, so convert it to `{}` first. */
 const asObject =
   (path: Path): SchemaChange =>
   (text) => {
@@ -28,13 +28,13 @@ const asObject =
     return placed && kindOf(placed) === 'object' ? [] : setValue(text, path, '{}');
   };
 
-/** Sets a keyword to this JSON, or removes it. */
+/** Sets a keyword to the given JSON, or removes it if the value is undefined. */
 export const setKeyword = (path: Path, keyword: string, value: string | undefined): SchemaChange =>
   value === undefined
     ? (text) => removeValue(text, [...path, keyword])
     : inOrder(asObject(path), (text) => setValue(text, [...path, keyword], value));
 
-/** Says whether a group needs this member. `group` is the place of its schema. */
+/** Marks a field as required or optional. `objectPath` is the path of the containing object's schema. */
 export const setRequired =
   (group: Path, name: string, isRequired: boolean): SchemaChange =>
   (text) => {
@@ -44,7 +44,7 @@ export const setRequired =
     const list = [...group, 'required'];
     if (isRequired === place >= 0) return [];
     if (!isRequired) return removeValue(text, names.length > 1 ? [...list, place] : list);
-    // Draft-04 allows no empty list, so there may be none.
+    // Draft-04 forbids an empty `required` list, so it may not exist yet.
     if (names.length > 0) return insertItem(text, [...list, names.length], JSON.stringify(name));
     return setValue(text, list, JSON.stringify([name]));
   };
@@ -62,7 +62,7 @@ export const renameRule = (group: Path, name: string, next: string): SchemaChang
 export const removeRule = (group: Path, name: string): SchemaChange =>
   inOrder(setRequired(group, name, false), (text) => removeValue(text, [...group, 'properties', name]));
 
-/** A new name that no member has. */
+/** An unused field name. */
 export function freeName(names: readonly string[]): string {
   let [name, number] = ['value', 1];
   while (names.includes(name)) name = `value${++number}`;
@@ -96,8 +96,8 @@ const beginnings: Readonly<Record<RuleKind, readonly (readonly [keyword: string,
 };
 
 /**
- * Makes it a rule for another kind of value. What says nothing about this kind goes: limits, and examples of the former
- * one. `reference` is for shared rules.
+ * Changes a rule's type, removing the constraints, default and examples that do not apply to the new type. `reference`
+ * is for shared definitions.
  */
 export const changeKind = ({ core, kind: former }: Rule, kind: RuleKind, reference?: string): SchemaChange => {
   const isNumber = (each: RuleKind | undefined): boolean => each === 'whole' || each === 'number';
@@ -130,7 +130,7 @@ export const changeKind = ({ core, kind: former }: Rule, kind: RuleKind, referen
   );
 };
 
-/** Sets the allowed values, and leaves those as they are written that stay. */
+/** Sets the allowed values, leaving the text of unchanged ones as it is. */
 export const setChoices =
   (core: Path, next: readonly string[]): SchemaChange =>
   (text) => {
@@ -153,7 +153,7 @@ export const setChoices =
     return inSteps(text, steps);
   };
 
-/** Whether the value may also be `null`. Only for rules that say it by their type. */
+/** Allows or forbids `null`. Only for rules that express this through `type`. */
 export const setMayBeNothing =
   ({ core, limits }: Rule, isAllowed: boolean): SchemaChange =>
   (text) => {

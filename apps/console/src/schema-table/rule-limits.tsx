@@ -6,29 +6,29 @@ import type { Rule } from './rule';
 import { limitIn } from './rule';
 import { setChoices, setKeyword, setMayBeNothing } from './rule-edits';
 
-type Reader = (text: string) => { readonly json: string } | { readonly why: string };
+type Reader = (text: string) => { readonly json: string } | { readonly error: string };
 
 const asText: Reader = (text) => ({ json: JSON.stringify(text) });
 const asNumber: Reader = (text) => {
   const { root } = parseJson(text);
-  return root && kindOf(root) === 'number' ? { json: text.trim() } : { why: 'It needs a number' };
+  return root && kindOf(root) === 'number' ? { json: text.trim() } : { error: 'Enter a number' };
 };
-const asCount: Reader = (text) => (/^\d+$/.test(text) ? asNumber(text) : { why: 'It needs a whole number' });
+const asCount: Reader = (text) => (/^\d+$/.test(text) ? asNumber(text) : { error: 'Enter a whole number' });
 const asPattern: Reader = (text) => {
   try {
     return { json: JSON.stringify(new RegExp(text, 'u').source && text) };
   } catch {
-    return { why: 'This is no regular expression' };
+    return { error: 'Invalid regular expression' };
   }
 };
 
 interface RuleLimitsProps {
   readonly rule: Rule;
-  /** The name of the value. */
+  /** The field name. */
   readonly name: string;
 }
 
-/** The fields for all that a rule says beside its kind. */
+/** The inputs for a rule's constraints and annotations. */
 export function RuleLimits({ rule, name }: RuleLimitsProps) {
   const { edit, isReadOnly } = useForm();
   const { kind, core, limits, path, placed } = rule;
@@ -36,7 +36,7 @@ export function RuleLimits({ rule, name }: RuleLimitsProps) {
     const [place, from] = isOfValue ? [core, limits] : [path, placed];
     const type = (text: string): string | undefined => {
       const found = text === '' ? undefined : read(text);
-      if (found && 'why' in found) return found.why;
+      if (found && 'error' in found) return found.error;
       edit(setKeyword(place, keyword, found?.json));
       return undefined;
     };
@@ -65,32 +65,32 @@ export function RuleLimits({ rule, name }: RuleLimitsProps) {
   return (
     <div className="rule-limits">
       {kind === 'text' && [
-        field('At least this many characters', 'minLength', asCount),
-        field('At most this many characters', 'maxLength', asCount),
+        field('Minimum length', 'minLength', asCount),
+        field('Maximum length', 'maxLength', asCount),
         <FormatChoice key="format" rule={rule} name={name} />,
         field('Pattern', 'pattern', asPattern),
       ]}
       {(kind === 'whole' || kind === 'number') && [
-        field('Smallest', 'minimum', asNumber),
-        field('Largest', 'maximum', asNumber),
+        field('Minimum', 'minimum', asNumber),
+        field('Maximum', 'maximum', asNumber),
       ]}
       {kind === 'choice' && <Choices rule={rule} name={name} />}
       {kind === 'list' && [
-        field('At least this many entries', 'minItems', asCount),
-        field('At most this many entries', 'maxItems', asCount),
-        tick('No entry twice', isOn('uniqueItems', true), (isSet) =>
+        field('Minimum items', 'minItems', asCount),
+        field('Maximum items', 'maxItems', asCount),
+        tick('Unique items', isOn('uniqueItems', true), (isSet) =>
           edit(setKeyword(core, 'uniqueItems', isSet ? 'true' : undefined)),
         ),
       ]}
       {kind === 'group' &&
         kindOfOthers(rule) !== 'object' &&
-        tick('Refuse other names', isOn('additionalProperties', false), closed)}
-      {(kind === 'text' || kind === 'choice') && field('By default', 'default', asText, false)}
-      {(kind === 'whole' || kind === 'number') && field('By default', 'default', asNumber, false)}
-      {field('Label in the form', 'title', asText, false)}
+        tick('Disallow additional fields', isOn('additionalProperties', false), closed)}
+      {(kind === 'text' || kind === 'choice') && field('Default', 'default', asText, false)}
+      {(kind === 'whole' || kind === 'number') && field('Default', 'default', asNumber, false)}
+      {field('Form label', 'title', asText, false)}
       {core === path &&
         memberOf(limits, 'type') &&
-        tick('May have no value', rule.mayBeNothing, (isSet) => edit(setMayBeNothing(rule, isSet)))}
+        tick('Nullable', rule.mayBeNothing, (isSet) => edit(setMayBeNothing(rule, isSet)))}
     </div>
   );
 }
@@ -106,9 +106,9 @@ function FormatChoice({ rule: { core, limits }, name }: RuleLimitsProps) {
   const known = Object.entries(formatsInWords);
   return (
     <label>
-      <span>It is</span>
+      <span>Format</span>
       <select
-        aria-label={`It is, ${name}`}
+        aria-label={`Format, ${name}`}
         disabled={isReadOnly}
         value={present}
         onChange={({ currentTarget: { value } }) =>
@@ -133,7 +133,7 @@ function Choices({ rule: { core, limits }, name }: RuleLimitsProps) {
   const values = (list?.node.children ?? []).map(({ value }) => String(value));
   return (
     <label>
-      <span>Allowed values, one a line</span>
+      <span>Allowed values, one per line</span>
       <textarea
         aria-label={`Allowed values, ${name}`}
         readOnly={isReadOnly}

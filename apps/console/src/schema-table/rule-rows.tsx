@@ -20,18 +20,18 @@ import { useTable } from './table-context';
 const indentation = (depth: number) => ({ '--depth': depth }) as CSSProperties;
 
 interface RuleRowProps extends InnerRule {
-  /** Names a row that has no name in the schema, such as the entries of a list. */
+  /** The label of a row that has no name in the schema, such as a list's items. */
   readonly label?: string;
-  /** The group to which it belongs. */
+  /** The containing object. */
   readonly group?: Rule;
-  /** The names that are taken. */
+  /** The sibling field names. */
   readonly taken?: readonly string[];
   readonly depth: number;
   readonly onMoveUp?: (() => void) | undefined;
   readonly onRemove?: (() => void) | undefined;
 }
 
-/** What is said of one value, in one line; below it its limits, and the rules of its members or entries. */
+/** The row for one field, followed by its constraints and the rows of its children. */
 export function RuleRow({
   rule,
   name,
@@ -48,8 +48,8 @@ export function RuleRow({
   const [isLimiting, setIsLimiting] = useState(false);
   const hasInner = rule.kind === 'group' || rule.kind === 'list';
   const rename = (next: string): string | undefined => {
-    if (next === '') return 'It needs a name';
-    if (next !== name && taken.includes(next)) return 'There is one with this name';
+    if (next === '') return 'Enter a name';
+    if (next !== name && taken.includes(next)) return 'A field with this name already exists';
     if (group && name !== undefined) edit(renameRule(group.core, name, next));
     return undefined;
   };
@@ -63,7 +63,7 @@ export function RuleRow({
                 type="button"
                 className="quiet fold"
                 aria-expanded={isOpen}
-                aria-label={`Rules in ${label}`}
+                aria-label={`Contents of ${label}`}
                 onClick={() => setIsOpen(!isOpen)}
               >
                 <Icon name="down" size={14} />
@@ -132,12 +132,12 @@ export function RuleRow({
 
 interface InnerRowsProps {
   readonly rule: Rule;
-  /** The name of the group or list. */
+  /** The name of the object or list. */
   readonly name: string;
   readonly depth: number;
 }
 
-/** The rows for the members of a group, or for the entries of a list. */
+/** The rows for an object's fields or a list's items. */
 function InnerRows({ rule, name, depth }: InnerRowsProps) {
   const { edit, isReadOnly, added } = useForm();
   const inner = innerRulesOf(rule);
@@ -174,7 +174,7 @@ function InnerRows({ rule, name, depth }: InnerRowsProps) {
           <RuleRow
             key="others"
             {...{ ...each, depth }}
-            label={rule.kind === 'list' ? 'each entry' : 'every other name'}
+            label={rule.kind === 'list' ? 'each item' : 'additional fields'}
           />
         ))}
       {rule.kind === 'group' && !isReadOnly && (
@@ -183,7 +183,7 @@ function InnerRows({ rule, name, depth }: InnerRowsProps) {
             <button type="button" className="quiet" onClick={add}>
               <Icon name="add" size={14} />
               <span>
-                Add a value
+                Add field
                 {depth > 1 && (
                   <>
                     {' '}

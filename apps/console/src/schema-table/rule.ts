@@ -1,32 +1,34 @@
 import type { Path, Placed } from '../json/json-tree';
 import { itemsOf, kindOf, memberOf, membersOf, textOf, valueOf } from '../json/json-tree';
 
-/** The kinds of values in the words of the table. */
+/** The types that the table offers, with their labels. */
 export const kindNames = {
   text: 'Text',
-  whole: 'Whole number',
+  whole: 'Integer',
   number: 'Number',
-  switch: 'On or off',
-  choice: 'One of a few',
-  group: 'Group',
+  switch: 'Boolean',
+  choice: 'Enum',
+  group: 'Object',
   list: 'List',
-  any: 'Anything',
+  any: 'Any',
 } as const;
-/** `shared`: as a definition says it. */
+/** `shared` means a reference to a definition. */
 export type RuleKind = keyof typeof kindNames | 'shared';
 
-/** What a schema says about one value, as far as the table can show it. */
+/** One row of the table: the schema of one value, as far as the table can show it. */
 export interface Rule {
-  /** Where it is in the schema. */
+  /** Its path in the schema. */
   readonly path: Path;
   readonly placed: Placed;
-  /** Where its kind and its limits are: deeper than its texts if `anyOf` also allows `null`, as Pydantic writes it. */
+  /**
+   * The path of its type and constraints. For a Pydantic-style nullable field, that is the non-null branch of `anyOf`.
+   */
   readonly core: Path;
   readonly limits: Placed;
-  /** Undefined if only JSON can show it. */
+  /** Undefined if the schema can only be edited as JSON. */
   readonly kind: RuleKind | undefined;
   readonly mayBeNothing: boolean;
-  /** The definition that it shares with others. */
+  /** The name of the definition that it references. */
   readonly definition?: string | undefined;
   /** The keywords that the table does not show. */
   readonly hidden: readonly string[];
@@ -36,7 +38,7 @@ const kindsOfTypes: Readonly<Record<string, RuleKind>> = {
   ...{ string: 'text', integer: 'whole', number: 'number', boolean: 'switch', object: 'group', array: 'list' },
 };
 
-/** The keywords that can refuse a value. All others only explain it. */
+/** The keywords that can reject a value. All others are annotations. */
 export const refusing: ReadonlySet<string> = new Set([
   ...['$ref', '$dynamicRef', '$recursiveRef', 'allOf', 'anyOf', 'oneOf', 'not', 'if', 'then', 'else', 'enum', 'const'],
   ...['minLength', 'maxLength', 'pattern', 'format', 'contentEncoding', 'contentMediaType', 'contentSchema'],
@@ -47,7 +49,7 @@ export const refusing: ReadonlySet<string> = new Set([
   ...['dependencies', 'dependentRequired', 'dependentSchemas'],
 ]);
 
-/** The keywords that the table shows for each kind, beside `type`. */
+/** The keywords that the table shows for each type, in addition to `type`. */
 export const shownLimits: Readonly<Record<RuleKind, readonly string[]>> = {
   text: ['minLength', 'maxLength', 'pattern', 'format'],
   whole: ['minimum', 'maximum', 'format'],
@@ -76,7 +78,7 @@ export function ruleAt(placed: Placed, path: Path): Rule {
   };
 }
 
-/** Finds the alternative beside `null`. */
+/** Finds the non-null branch of a nullable schema. */
 function coreOf(placed: Placed, path: Path): Pick<Rule, 'core' | 'limits'> {
   for (const keyword of ['anyOf', 'oneOf']) {
     const branches = memberOf(placed, keyword);
@@ -106,7 +108,7 @@ function kindIn(limits: Placed): RuleKind | undefined {
   return membersOf(limits).some(({ name }) => refusing.has(name)) ? undefined : 'any';
 }
 
-/** The name in a reference to a definition of the same schema. */
+/** The definition name in a local `$ref`. */
 function definitionIn(limits: Placed): string | undefined {
   const [, name] = /^#\/(?:\$defs|definitions)\/([^/~%]+)$/.exec(String(memberOf(limits, '$ref')?.node.value)) ?? [];
   return name;
@@ -117,15 +119,15 @@ function isHidden(limits: Placed, kind: RuleKind, name: string): boolean {
   if (!shownLimits[kind].includes(name)) return true;
   const value = memberOf(limits, name);
   if (!value) return false;
-  // A list of schemas for single places has no row.
+  // Tuple schemas have no row.
   if (name === 'items') return kindOf(value) !== 'object' && value.node.value !== true;
   return name === 'properties' && kindOf(value) !== 'object';
 }
 
-/** The rules of the members of a group, or of the entries of a list. */
+/** The rule for an object's field or a list's items. */
 export interface InnerRule {
   readonly rule: Rule;
-  /** Missing for the entries of a list, and for members with other names. */
+  /** Absent for list items and additional fields. */
   readonly name?: string;
   readonly isRequired: boolean;
 }
@@ -154,7 +156,7 @@ export const requiredIn = (limits: Placed): readonly string[] => {
   return required ? itemsOf(required).map(({ node }) => String(node.value)) : [];
 };
 
-/** The definitions that rules can share, and the keyword that holds them. */
+/** The schema's shared definitions, and the keyword that contains them. */
 export function definitionsIn(root: Placed): { readonly keyword: string; readonly definitions: readonly InnerRule[] } {
   const keyword = ['$defs', 'definitions'].find((name) => memberOf(root, name));
   const placed = keyword === undefined ? undefined : memberOf(root, keyword);
@@ -164,7 +166,7 @@ export function definitionsIn(root: Placed): { readonly keyword: string; readonl
   return { keyword: keyword ?? '$defs', definitions };
 }
 
-/** The text of a limit for a field: a string without quotation marks. */
+/** A keyword's value as input text: strings have no quotation marks. */
 export function limitIn(limits: Placed, keyword: string): string {
   const value = memberOf(limits, keyword);
   return value === undefined ? '' : kindOf(value) === 'string' ? String(value.node.value) : textOf(value);

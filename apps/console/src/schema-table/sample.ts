@@ -2,10 +2,10 @@ import type { Rules } from '../form/field-rules';
 import { innerRules, schemaIn, rulesForValue } from '../form/field-rules';
 import { firstValue, isOpenNumber } from '../form/first-value';
 
-/** How deep groups are filled, because a schema may contain itself. */
+/** Depth limit, because a schema may be recursive. */
 const deepest = 3;
 
-/** A value with all members that a schema names, so that its form shows each of them. */
+/** A sample value with every field that the schema defines, so that the preview shows them all. */
 export function sampleOf(rules: Rules, depth = 0): string {
   const first = firstValue(rules, { isForm: true });
   if (depth > deepest) return first;
@@ -20,7 +20,7 @@ export function sampleOf(rules: Rules, depth = 0): string {
   if (names.length === 0) return first;
   const members = names.flatMap((name) => {
     const inner = innerRules(own, name, {});
-    // Without a value, the form says that it is needed.
+    // Leave it out, so that the form shows it as required.
     const isMissing = isOpenNumber(inner) && Array.isArray(required) && required.includes(name);
     return isMissing ? [] : `${JSON.stringify(name)}:${sampleOf(inner, depth + 1)}`;
   });

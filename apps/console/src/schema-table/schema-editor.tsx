@@ -12,20 +12,20 @@ import { SchemaTable } from './schema-table';
 
 interface SchemaEditorProps extends SchemaSearch {
   readonly document: EditedDocument;
-  /** Names the text field. */
+  /** The accessible name of the JSON editor. */
   readonly label: string;
   readonly mistakes: readonly Diagnostic[];
   readonly isReadOnly?: boolean;
-  /** The schemas to which it refers. */
+  /** The schemas that it references. */
   readonly others?: SchemaBundle['others'] | undefined;
-  /** The values that its form shows. */
+  /** The values to show in the form preview. */
   readonly values?: string;
   readonly onTab: (search: SchemaSearch) => void;
 }
 
 const none: SchemaBundle['others'] = [];
 
-/** Edits a schema as a table beside its form, or as JSON. Both change the same text. */
+/** Edits a schema as a table with a form preview, or as JSON. Both views edit the same text. */
 export function SchemaEditor(props: SchemaEditorProps) {
   const { document, label, mistakes, isReadOnly = false, others = none, values, tab, onTab } = props;
   const { text, parsed } = useSubject(document.view);
@@ -50,9 +50,9 @@ export function SchemaEditor(props: SchemaEditorProps) {
           </div>
         ) : (
           <Text>
-            The text is not JSON: {mistakes[0]?.message}.{' '}
+            Invalid JSON: {mistakes[0]?.message}.{' '}
             <Anchor component="button" type="button" onClick={() => showJson(mistakes[0]?.from ?? 0)}>
-              Go to the place
+              Go to error
             </Anchor>
           </Text>
         )}

@@ -4,8 +4,8 @@ import { schemaFromValues } from './schema-from-values';
 
 const made = (text: string): object => schemaFromValues([parseJson(text).root as Placed]);
 
-describe('rules from values', () => {
-  it('are their kinds, and what is there is required', () => {
+describe('schemaFromValues', () => {
+  it('infers the types and makes existing fields required', () => {
     expect(made('{"host":"a","port":80,"rate":1.0,"debug":false,"pool":{"max":5}}')).toEqual({
       type: 'object',
       properties: {
@@ -19,7 +19,7 @@ describe('rules from values', () => {
     });
   });
 
-  it('fit all entries of a list', () => {
+  it('infers one schema that fits all items of a list', () => {
     expect(made('[{"a":1,"b":"x"},{"a":1.5},{"a":null,"__proto__":1}]')).toEqual({
       type: 'array',
       items: {
@@ -30,7 +30,7 @@ describe('rules from values', () => {
     });
   });
 
-  it('leave open what nobody can know', () => {
+  it('leaves unknown types unconstrained', () => {
     expect(made('{"nothing":null,"empty":[],"mixed":[1,"a"]}')).toMatchObject({
       properties: { nothing: {}, empty: { type: 'array' }, mixed: { type: 'array', items: {} } },
     });

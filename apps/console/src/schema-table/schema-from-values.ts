@@ -7,8 +7,8 @@ const typeOf = (value: Placed): string => {
 };
 
 /**
- * Makes a schema from values that stand at the same place: their kinds, and which members all of them have. It sets no
- * limits, because nobody can tell from a value how large it may become.
+ * Infers a schema from sample values: their type, and which fields they all have. It adds no bounds, because a sample
+ * does not show the valid range.
  */
 export function schemaFromValues(values: readonly Placed[]): object {
   const present = values.filter((value) => kindOf(value) !== 'null');

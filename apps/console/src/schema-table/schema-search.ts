@@ -1,10 +1,10 @@
-/** How a schema is shown. It is part of the address, where the table is the usual way. */
+/** The URL search parameters of a schema screen. The table is the default tab. */
 export interface SchemaSearch {
   readonly tab?: 'json';
 }
 
 export interface NewSchemaSearch extends SchemaSearch {
-  /** The project for which it is made. */
+  /** The project that will own the schema. */
   readonly project?: string;
 }
 

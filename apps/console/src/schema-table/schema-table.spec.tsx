@@ -21,7 +21,7 @@ const { storedSchemas } = jest.requireActual<{ storedSchemas: () => readonly { n
   '../../../../test/support/schemas-to-try',
 );
 
-describe('a schema as a table', () => {
+describe('SchemaTable', () => {
   const open = (schema = text) => {
     const document = new EditedDocument(schema);
     const shown: string[] = [];
@@ -33,29 +33,29 @@ describe('a schema as a table', () => {
     return { ...draw(<Table />), document, shown };
   };
   const named = (name: string) => screen.getByRole<HTMLInputElement>('textbox', { name: `Name of ${name}` });
-  const kindOf = (name: string) => screen.getByRole<HTMLSelectElement>('combobox', { name: `Kind of ${name}` });
+  const kindOf = (name: string) => screen.getByRole<HTMLSelectElement>('combobox', { name: `Type of ${name}` });
   const chosen = (name: string) => kindOf(name).selectedOptions[0]?.textContent;
 
-  it('shows kinds, limits and what is required, in words', () => {
+  it('shows types, constraints and required fields', () => {
     open();
-    expect(['The config', 'port', 'note', 'tags', 'each entry'].map(chosen)).toEqual([
-      ...['Group', 'Whole number', 'Text', 'List', 'Text'],
+    expect(['Root', 'port', 'note', 'tags', 'each item'].map(chosen)).toEqual([
+      ...['Object', 'Integer', 'Text', 'List', 'Text'],
     ]);
-    screen.getByRole('button', { name: 'Limits of port: 65535 or less · by default 8000' });
-    screen.getByRole('button', { name: 'Limits of mode: fast, safe' });
-    screen.getByRole('button', { name: 'Limits of note: or no value' });
+    screen.getByRole('button', { name: 'Constraints for port: 65535 or less · default: 8000' });
+    screen.getByRole('button', { name: 'Constraints for mode: fast, safe' });
+    screen.getByRole('button', { name: 'Constraints for note: nullable' });
     expect(screen.getByRole<HTMLInputElement>('checkbox', { name: 'port is required' }).checked).toBe(true);
     expect(screen.getByRole<HTMLInputElement>('checkbox', { name: 'mode is required' }).checked).toBe(false);
   });
 
-  it('changes what is edited, and no other byte', async () => {
+  it('changes only the edited bytes', async () => {
     const { user, document } = open();
     await user.type(named('port'), 'al');
     await user.click(screen.getByRole('checkbox', { name: 'mode is required' }));
-    await user.click(screen.getByRole('button', { name: /^Limits of portal/ }));
-    await user.type(screen.getByRole('textbox', { name: 'Largest, portal' }), '{Backspace}');
-    await user.selectOptions(kindOf('each entry'), 'Whole number');
-    await user.type(screen.getByRole('textbox', { name: 'Help text of note' }), 'Why');
+    await user.click(screen.getByRole('button', { name: /^Constraints for portal/ }));
+    await user.type(screen.getByRole('textbox', { name: 'Maximum, portal' }), '{Backspace}');
+    await user.selectOptions(kindOf('each item'), 'Integer');
+    await user.type(screen.getByRole('textbox', { name: 'Help text for note' }), 'Why');
     expect(document.text).toBe(
       text
         .replace('"port": {', '"portal": {')
@@ -69,7 +69,7 @@ describe('a schema as a table', () => {
   });
 
   it.each(storedSchemas().map((schema) => [schema.name, schema.text]))(
-    'opens all of %s and closes it again, and no byte is another one',
+    'leaves %s unchanged after expanding every row',
     (_name, schema) => {
       const { document, container, unmount } = open(schema);
       const closed = () => container.querySelectorAll('.fold[aria-expanded="false"]');
@@ -81,18 +81,18 @@ describe('a schema as a table', () => {
     },
   );
 
-  it('adds a value, whose name is typed next, and removes it', async () => {
+  it('adds a field, focuses its name, and removes it', async () => {
     const { user, document } = open('{"type":"object","properties":{"value":{"type":"string"}}}');
-    await user.click(screen.getByRole('button', { name: 'Add a value' }));
+    await user.click(screen.getByRole('button', { name: 'Add field' }));
     await user.keyboard('value');
-    screen.getByText('There is one with this name');
+    screen.getByText('A field with this name already exists');
     await user.keyboard('s');
     expect(JSON.parse(document.text)).toEqual({
       type: 'object',
       properties: { value: { type: 'string' }, values: { type: 'string' } },
     });
-    await user.selectOptions(kindOf('values'), 'One of a few');
-    await user.click(screen.getByRole('button', { name: 'Set limits of values' }));
+    await user.selectOptions(kindOf('values'), 'Enum');
+    await user.click(screen.getByRole('button', { name: 'Add constraints for values' }));
     await user.type(screen.getByRole('textbox', { name: 'Allowed values, values' }), 'red{Enter}blue');
     expect(JSON.parse(document.text)).toMatchObject({ properties: { values: { enum: ['red', 'blue'] } } });
     await user.click(screen.getByRole('button', { name: 'Move values up' }));
@@ -101,16 +101,16 @@ describe('a schema as a table', () => {
     expect(JSON.parse(document.text)).toEqual({ type: 'object', properties: { value: { type: 'string' } } });
   });
 
-  it('keeps what is no limit when the kind changes', async () => {
+  it('keeps annotations when the type changes', async () => {
     const more = '"$schema": "https://json-schema.org/draft/2020-12/schema", "title": "Ports", "$defs": {"a": true}';
     const { user, document } = open(`{${more}, "type": "object", "properties": {}, "default": {}}`);
-    await user.selectOptions(kindOf('The config'), 'On or off');
+    await user.selectOptions(kindOf('Root'), 'Boolean');
     expect(document.text).toBe(`{${more}, "type": "boolean"}`);
   });
 
-  it('leads to what only JSON can show', async () => {
+  it('links to keywords that can only be edited as JSON', async () => {
     const { user, shown } = open();
-    await user.click(screen.getByRole('button', { name: 'Written in JSON: tags' }));
+    await user.click(screen.getByRole('button', { name: 'Defined in JSON: tags' }));
     expect(shown[0]).toMatch(/^\{"const": "a"\}/);
   });
 });

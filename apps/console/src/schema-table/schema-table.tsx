@@ -17,14 +17,14 @@ interface SchemaTableProps {
   readonly document: EditedDocument;
   readonly root: Placed;
   readonly isReadOnly: boolean;
-  /** Shows a place of the text as JSON. */
+  /** Switches to the JSON editor at this offset. */
   readonly onShowJson: (offset: number) => void;
 }
 
-/** All groups of a schema up to this length are open at first. */
+/** Schemas up to this many characters start fully expanded. */
 const short = 6_000;
 
-/** A schema as a table, for people who do not write JSON. It changes nothing in the text but what they edit. */
+/** Edits a schema as a table, for users who do not write JSON Schema. Only the edited parts of the text change. */
 export function SchemaTable({ document, root, isReadOnly, onShowJson }: SchemaTableProps) {
   const [errors] = useState(() => new Subject<ErrorsByPlace>(new Map()));
   const form = useFormTools(document, errors, isReadOnly);
@@ -50,23 +50,23 @@ export function SchemaTable({ document, root, isReadOnly, onShowJson }: SchemaTa
             <thead>
               <tr>
                 <th>Name</th>
-                <th>Kind</th>
+                <th>Type</th>
                 <th>Required</th>
-                <th>Limits</th>
+                <th>Constraints</th>
                 <th>Help text</th>
                 <th>
-                  <span className="unseen">Actions</span>
+                  <span className="sr-only">Actions</span>
                 </th>
               </tr>
             </thead>
             <tbody>
-              <RuleRow rule={ruleAt(root, [])} label="The config" isRequired={false} depth={0} />
+              <RuleRow rule={ruleAt(root, [])} label="Root" isRequired={false} depth={0} />
             </tbody>
             {definitions.length > 0 && (
               <tbody>
                 <tr className="rule-part">
                   <th colSpan={6} scope="rowgroup">
-                    Shared rules
+                    Shared definitions
                   </th>
                 </tr>
                 {definitions.map(({ name = '', rule }) => (

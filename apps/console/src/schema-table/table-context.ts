@@ -2,11 +2,11 @@ import { createContext, use } from 'react';
 import type { Path } from '../json/json-tree';
 
 export interface TableTools {
-  /** The rules that several values can share, by name, with the reference that leads there. */
+  /** The schema's shared definitions, each with its `$ref`. */
   readonly shared: readonly { readonly name: string; readonly reference: string }[];
-  /** Whether all groups are open at first. Those of a long schema are not. */
+  /** Whether all rows start expanded. Those of a long schema do not. */
   readonly isShort: boolean;
-  /** Shows this place in the JSON text. */
+  /** Shows this path in the JSON editor. */
   readonly showJson: (path: Path) => void;
 }
 

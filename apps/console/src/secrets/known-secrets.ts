@@ -5,12 +5,15 @@ export interface KnownSecrets {
   readonly projectId: string;
   readonly secrets: readonly Secret[];
   /**
-   * Whether `{"$secret": "name"}` refers to a secret: since the project, or an environment beside it, has had one. Elsewhere it
-   * is content like any other.
+   * Whether `{"$secret": "name"}` is a secret reference, which is the case once the project or a related environment
+   * has had a secret. Until then it is ordinary content.
    */
   readonly isKnown: boolean;
 }
 
-/** For the fields of a form. Undefined where the content belongs to no project, or the node knows no secrets. */
+/**
+ * Provides the project's secrets to form fields. Undefined if the content belongs to no project, or the node does not
+ * support secrets.
+ */
 export const SecretsContext = createContext<KnownSecrets | undefined>(undefined);
 export const useSecretsHere = (): KnownSecrets | undefined => use(SecretsContext);

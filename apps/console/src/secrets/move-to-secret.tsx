@@ -9,15 +9,15 @@ import type { KnownSecrets } from './known-secrets';
 
 interface MoveToSecretProps {
   readonly here: KnownSecrets;
-  /** The place in the config, which the secret gets its name from. */
+  /** The field's path, from which a secret name is suggested. */
   readonly path: Path;
-  /** What stands there now. */
+  /** The field's current value. */
   readonly text: string;
   readonly onMoved: (name: string) => void;
   readonly onClose: () => void;
 }
 
-/** Puts the text of a field into a secret, or refers to one that is there already. */
+/** Moves a field's value to a new secret, or references an existing one. */
 export function MoveToSecret({ here: { projectId, secrets }, path, text, onMoved, onClose }: MoveToSecretProps) {
   const taken = secrets.map((secret) => secret.name);
   const [name, setName] = useState(() => proposedName(path, taken));
@@ -28,9 +28,9 @@ export function MoveToSecret({ here: { projectId, secrets }, path, text, onMoved
   return (
     <SecretDialog
       projectId={projectId}
-      title="Put into a secret"
-      label={isThere ? 'Use this secret' : 'Put into a secret'}
-      hindrance={mistakeInName(name) ?? (value === '' && !isThere ? 'It needs a value' : undefined)}
+      title="Move to secret"
+      label={isThere ? 'Use this secret' : 'Move to secret'}
+      hindrance={mistakeInName(name) ?? (value === '' && !isThere ? 'Enter a value' : undefined)}
       isPending={put.isPending}
       error={put.error}
       onSubmit={() => (isThere ? onMoved(name) : put.mutate({ name, value, expectedVersion: 0 }))}
@@ -38,13 +38,15 @@ export function MoveToSecret({ here: { projectId, secrets }, path, text, onMoved
     >
       <SecretName name={name} onChange={setName} />
       {isThere ? (
-        <Text size="sm">There is a secret of this name. The field will refer to it, and its value stays.</Text>
+        <Text size="sm">
+          A secret with this name already exists. The field will reference it, and the secret's value will not change.
+        </Text>
       ) : text === '' ? (
         <SecretValue value={typed} onChange={setTyped} />
       ) : (
         <Text size="sm">
-          What stands in the field becomes its value, which only services get. If it was published before, the history
-          keeps it for everybody to read: then change that password or key, and give the secret the new one.
+          The field's value becomes the secret's value, which only services can read. If it was published before, it
+          remains readable in the history, so change that password or key and then rotate the secret.
         </Text>
       )}
     </SecretDialog>

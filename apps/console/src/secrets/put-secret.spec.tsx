@@ -5,7 +5,7 @@ import { PutSecret } from './put-secret';
 import { ReplacedTexts } from './replaced-texts';
 import { proposedName } from './secret-name';
 
-describe('the dialog for a value', () => {
+describe('PutSecret', () => {
   afterEach(() => jest.restoreAllMocks());
 
   const bodies = () =>
@@ -13,12 +13,12 @@ describe('the dialog for a value', () => {
       .mocked(fetch)
       .mock.calls.flatMap(([, init]) => (init?.method === 'PUT' ? JSON.parse(init.body as string) : []));
 
-  it('takes a name and a value, which Enter sends without a line break', async () => {
+  it('takes a name and a value, and submits on Enter without adding a line break', async () => {
     answer({ 'PUT /v1/projects/shop/secrets/db': { projectId: 'shop', name: 'db', version: 1, usedBy: [] } });
     const onClose = jest.fn();
     const { user } = draw(<PutSecret projectId="shop" onClose={onClose} />);
     await user.type(screen.getByLabelText('Name'), 'd b');
-    await screen.findAllByText('Letters, digits, dots, dashes and underscores');
+    await screen.findAllByText('Use only letters, digits, dots, dashes and underscores');
     await user.clear(screen.getByLabelText('Name'));
     await user.type(screen.getByLabelText('Name'), 'db');
     await user.type(screen.getByLabelText('Value'), 's3cret{Enter}');
@@ -26,7 +26,7 @@ describe('the dialog for a value', () => {
     expect(onClose).toHaveBeenCalled();
   });
 
-  it('keeps the lines of a certificate, but not the line break behind a word', () => {
+  it('keeps the lines of a certificate, but strips the trailing newline of a single line', () => {
     draw(<PutSecret projectId="shop" name="db" onClose={jest.fn()} />);
     const field = screen.getByLabelText<HTMLTextAreaElement>('Value');
     for (const [pasted, kept] of [
@@ -39,7 +39,7 @@ describe('the dialog for a value', () => {
     }
   });
 
-  it('points out a trailing space, and keeps it', async () => {
+  it('warns about a trailing space, and keeps it', async () => {
     const { user } = draw(<PutSecret projectId="shop" name="db" onClose={jest.fn()} />);
     const field = screen.getByLabelText<HTMLTextAreaElement>('Value');
     await user.type(field, 'two ');
@@ -52,16 +52,16 @@ describe('the dialog for a value', () => {
   });
 });
 
-it('proposes a name from the place, and none that is taken', () => {
+it('suggests an unused name based on the path', () => {
   expect(proposedName(['db', 'password'], [])).toBe('db-password');
   expect(proposedName(['servers', 0, 'api key'], ['servers-api-key'])).toBe('servers-api-key-2');
   expect(proposedName([], [])).toBe('secret');
 });
 
-it('tells whoever publishes a name in the place of a value to change that value', () => {
+it('warns that a value replaced by a secret reference remains in the history', () => {
   const before = { pointer: '/db/password', before: '"hunter2"' };
   const { container } = draw(<ReplacedTexts changes={[{ ...before, after: '"other"' }]} />);
   expect(container.textContent).not.toContain('history');
   draw(<ReplacedTexts changes={[{ ...before, after: '{"$secret":"db"}' }]} />);
-  expect(screen.getByRole('alert').textContent).toMatch(/The history keeps.*db › password/);
+  expect(screen.getByRole('alert').textContent).toMatch(/remains in the history.*db › password/);
 });

@@ -9,32 +9,32 @@ import { SecretValue } from './secret-value';
 
 interface PutSecretProps {
   readonly projectId: string;
-  /** Undefined if the user chooses it. */
+  /** Undefined if the user enters the name. */
   readonly name?: string | undefined;
-  /** As it is now, if there is one. */
+  /** The existing secret, if any. */
   readonly present?: Secret | undefined;
   readonly onClose: () => void;
 }
 
 const configsOf = (keys: readonly string[]): string =>
-  keys.length === 1 ? `The config ${keys[0]} takes its` : `${keys.length} configs take their`;
+  keys.length === 1 ? `The config ${keys[0]} gets` : `${keys.length} configs get`;
 
-/** Gives a secret its first value, or a new one. */
+/** Creates or rotates a secret. */
 export function PutSecret({ projectId, name: given, present, onClose }: PutSecretProps) {
   const [name, setName] = useState(given ?? '');
   const [value, setValue] = useState('');
   const put = usePutSecret(projectId, ({ usedBy }) => {
-    const follow = usedBy.length === 0 ? '' : ` ${configsOf(usedBy)} next version with it.`;
-    tellDone(`The secret ${name} has its value.${follow}`);
+    const follow = usedBy.length === 0 ? '' : ` ${configsOf(usedBy)} a new version with this value.`;
+    tellDone(`Saved secret ${name}.${follow}`);
     onClose();
   });
   const isNew = given === undefined;
   return (
     <SecretDialog
       projectId={projectId}
-      title={present ? `New value for ${name}` : isNew ? 'Add secret' : `Value of ${name}`}
-      label={present ? 'Replace the value' : 'Add secret'}
-      hindrance={mistakeInName(name) ?? (value === '' ? 'It needs a value' : undefined)}
+      title={present ? `Rotate ${name}` : isNew ? 'Add secret' : `Create secret ${name}`}
+      label={present ? 'Rotate secret' : 'Add secret'}
+      hindrance={mistakeInName(name) ?? (value === '' ? 'Enter a value' : undefined)}
       isPending={put.isPending}
       error={put.error}
       onSubmit={() => put.mutate({ name, value, expectedVersion: present?.version ?? 0 })}
@@ -43,7 +43,7 @@ export function PutSecret({ projectId, name: given, present, onClose }: PutSecre
       {isNew && <SecretName name={name} onChange={setName} isFirst />}
       <SecretValue value={value} onChange={setValue} />
       {present && present.usedBy.length > 0 && (
-        <Text size="sm">{configsOf(present.usedBy)} next version at once, without an approval.</Text>
+        <Text size="sm">{configsOf(present.usedBy)} a new version immediately, without approval.</Text>
       )}
     </SecretDialog>
   );

@@ -16,12 +16,12 @@ interface SecretDialogProps {
   readonly children: ReactNode;
 }
 
-/** Keys such as Ctrl+Z and Ctrl+S are for this dialog, and not for the form behind it. */
+/** Keeps shortcuts such as Ctrl+Z and Ctrl+S from reaching the form behind the dialog. */
 const keepKeys = (event: KeyboardEvent): void => {
   if (event.ctrlKey || event.metaKey) event.stopPropagation();
 };
 
-/** Names the environment, because each has secrets of its own. */
+/** Shows the environment, because secrets are per environment. */
 export function SecretDialog({ projectId, title, label, onSubmit, onClose, children, ...props }: SecretDialogProps) {
   const submit = (event: FormEvent): void => {
     event.preventDefault();

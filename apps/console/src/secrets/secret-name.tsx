@@ -2,11 +2,15 @@ import { TextInput } from '@mantine/core';
 
 const pattern = /^[A-Za-z0-9][A-Za-z0-9._-]*$/;
 
-/** Why this can be no name; undefined for a good one. */
+/** Returns an error message, or undefined if the name is valid. */
 export const mistakeInName = (name: string): string | undefined =>
-  name === '' ? 'It needs a name' : pattern.test(name) ? undefined : 'Letters, digits, dots, dashes and underscores';
+  name === ''
+    ? 'Enter a name'
+    : pattern.test(name)
+      ? undefined
+      : 'Use only letters, digits, dots, dashes and underscores';
 
-/** Such as `db-password` for the member `password` of `db`. Alone, a member gets the name of its config before it. */
+/** Suggests an unused name from the last two field names of a path, e.g. `db-password`. */
 export function proposedName(path: readonly (string | number)[], taken: readonly string[]): string {
   const words = path.filter((part) => typeof part === 'string').slice(-2);
   const name =
@@ -28,7 +32,7 @@ interface SecretNameProps {
 export const SecretName = ({ name, onChange, isFirst = false }: SecretNameProps) => (
   <TextInput
     label="Name"
-    description="Configs refer to it by this name, in each environment to its own."
+    description="Configs reference the secret by this name. Each environment has its own value."
     required
     withAsterisk={false}
     maxLength={255}

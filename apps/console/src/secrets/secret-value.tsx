@@ -10,8 +10,8 @@ interface SecretValueProps {
 }
 
 /**
- * A field for the value of a secret, which may have lines, as a certificate has. It is never filled, and no password field:
- * browsers would offer to keep what is typed.
+ * The input for a secret's value, which may be multi-line, like a certificate. It is never prefilled, and is not a
+ * password input because browsers would offer to save it.
  */
 export function SecretValue({ value, onChange }: SecretValueProps) {
   const [isShown, shown] = useDisclosure();
@@ -25,7 +25,7 @@ export function SecretValue({ value, onChange }: SecretValueProps) {
     <Stack gap="xs" className="secret-value">
       <Textarea
         label="Value"
-        description="Nobody can read it here later. Services get it."
+        description="Only services can read it. It cannot be viewed here later."
         required
         withAsterisk={false}
         data-autofocus
@@ -35,7 +35,7 @@ export function SecretValue({ value, onChange }: SecretValueProps) {
         autoCapitalize="off"
         spellCheck={false}
         value={value}
-        // What is copied from a terminal often has a line break at its end, and a password has none.
+        // Text copied from a terminal often ends with a newline that is not part of the password.
         onChange={({ currentTarget }) =>
           onChange(currentTarget.value.replace(/^\ufeff/, '').replace(/^([^\n]+)\n$/, '$1'))
         }
@@ -44,7 +44,7 @@ export function SecretValue({ value, onChange }: SecretValueProps) {
       <Text size="sm" fw={500} component="output">
         {describeOuterWhitespace(value)}
       </Text>
-      <Checkbox label="Show it" checked={isShown} onChange={shown.toggle} />
+      <Checkbox label="Show value" checked={isShown} onChange={shown.toggle} />
     </Stack>
   );
 }

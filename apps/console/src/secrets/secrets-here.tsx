@@ -5,7 +5,7 @@ import { secrets } from '../api/secrets';
 import { useFamily } from '../shell/family';
 import { SecretsContext } from './known-secrets';
 
-/** Tells the fields of a form which secrets the project has. */
+/** Provides the project's secrets to the fields of a form. */
 export function SecretsHere({ projectId, children }: { projectId: string; children: ReactNode }) {
   const { data: own } = useQuery(secrets(projectId));
   const family = useFamily(projectId);

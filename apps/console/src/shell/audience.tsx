@@ -2,23 +2,23 @@ import { useQuery } from '@tanstack/react-query';
 import { instances } from '../api/queries';
 import { EnvironmentSign } from './environment-sign';
 
-/** The running services that get what is published here. */
+/** The connected instances that receive what is published to this project. */
 function useAudience(projectId: string) {
   const { data, error, refetch } = useQuery(instances(projectId));
   const count = data?.items.filter(({ lost }) => !lost).length;
   return { count, error: data ? null : error, refetch, unreachableNodes: data?.unreachableNodes ?? [] };
 }
 
-/** Whether it is known who runs the configs of this project. Nothing is published before. */
+/** Whether the project's instances have loaded: undefined while loading, false on error. Publishing waits for this. */
 export function useIsAudienceKnown(projectId: string): boolean | undefined {
   const { count, error } = useAudience(projectId);
   return count !== undefined ? true : error ? false : undefined;
 }
 
 export const instancesRun = (count: number, what = 'it'): string =>
-  count === 0 ? 'No service is connected' : `${count} ${count === 1 ? 'instance runs' : 'instances run'} ${what}`;
+  count === 0 ? 'No services connected' : `${count} ${count === 1 ? 'instance' : 'instances'} running ${what}`;
 
-/** Beside a button that publishes: where, and who runs it. */
+/** Shows the target environment and its instance count next to a publish button. */
 export const Audience = ({ projectId }: { projectId: string }) => (
   <span className="audience">
     <EnvironmentSign projectId={projectId} />
@@ -28,17 +28,17 @@ export const Audience = ({ projectId }: { projectId: string }) => (
 
 interface RunnersProps {
   readonly projectId: string;
-  /** What is said of so many instances. */
+  /** Formats the instance count. */
   readonly children: (count: number) => string;
 }
 
-/** Who runs the configs of this project, and what keeps the page from knowing it. */
+/** Shows the instance count, or why it is unknown or incomplete. */
 export function Runners({ projectId, children: describe }: RunnersProps) {
   const { count, error, refetch, unreachableNodes } = useAudience(projectId);
   if (error)
     return (
-      <span role="alert" className="wrong">
-        Who runs it is not known.{' '}
+      <span role="alert" className="error">
+        Could not load the connected instances.{' '}
         <button type="button" className="link" onClick={() => void refetch()}>
           Try again
         </button>
@@ -46,9 +46,9 @@ export function Runners({ projectId, children: describe }: RunnersProps) {
     );
   if (count === undefined) return null;
   return (
-    <span className="why">
+    <span className="hint">
       {describe(count)}
-      {unreachableNodes.length > 0 && `, perhaps more: ${unreachableNodes.join(', ')} did not answer`}
+      {unreachableNodes.length > 0 && `, possibly more: ${unreachableNodes.join(', ')} did not respond`}
     </span>
   );
 }

@@ -10,24 +10,24 @@ import { tellDone, tellTrouble } from '../ui/notices';
 import { Trouble } from '../ui/trouble';
 import { Written } from '../ui/written-text';
 
-/** Something that was deleted, and can be brought back. */
+/** A deleted resource that can be restored. */
 export interface Deleted {
   readonly id: string;
   readonly name: string;
-  /** What to ask for when somebody has taken the name; `New name` by default. */
+  /** The input label if the name is taken. Defaults to `New name`. */
   readonly newName?: string;
-  /** Sends the request. The name is another one than it had. */
+  /** Sends the restore request, optionally with a new name. */
   readonly restore: (name?: string) => Promise<unknown>;
-  /** The keys of the data to read again afterwards. */
+  /** The query keys to invalidate afterwards. */
   readonly changes: readonly QueryKey[];
 }
 
-/** It needs another name to come back, because somebody has taken its own meanwhile. */
+/** The resource that needs a new name, because its old one has been reused. */
 const unnamed = new Subject<Deleted | undefined>(undefined);
 
 function tellReturn({ changes }: Deleted, name: string): void {
   for (const queryKey of changes) void queries.invalidateQueries({ queryKey });
-  tellDone(`${name} is there again.`);
+  tellDone(`Restored ${name}.`);
 }
 
 export async function bringBack(deleted: Deleted): Promise<void> {
@@ -40,7 +40,10 @@ export async function bringBack(deleted: Deleted): Promise<void> {
   }
 }
 
-/** Asks for another name when the own one is taken. Part of the frame, because messages lead here from every screen. */
+/**
+ * Asks for a new name if the old one is taken. Part of the shell, because an Undo notification can trigger it on any
+ * screen.
+ */
 export function RenamedReturn() {
   const deleted = useSubject(unnamed);
   return deleted && <NewName key={deleted.id} deleted={deleted} />;
@@ -62,11 +65,11 @@ function NewName({ deleted }: { deleted: Deleted }) {
     change.mutate(undefined);
   };
   return (
-    <Modal opened onClose={close} title={`Bring back ${deleted.name}`}>
+    <Modal opened onClose={close} title={`Restore ${deleted.name}`}>
       <form onSubmit={submit}>
         <Stack>
           <p>
-            There is another <Written>{deleted.name}</Written> by now.
+            The name <Written>{deleted.name}</Written> is already in use.
           </p>
           <TextInput
             label={deleted.newName ?? 'New name'}
@@ -82,7 +85,7 @@ function NewName({ deleted }: { deleted: Deleted }) {
               Cancel
             </Button>
             <Button type="submit" loading={change.isPending}>
-              Bring back
+              Restore
             </Button>
           </Group>
         </Stack>

@@ -1,7 +1,7 @@
 import type { ErrorComponentProps } from '@tanstack/react-router';
 import { Trouble } from '../ui/trouble';
 
-/** Shown instead of a screen that failed to render. What was typed there is kept in the drafts. */
+/** Shown in place of a screen that failed to render. Edits are preserved as drafts. */
 export const Broken = ({ error, reset }: ErrorComponentProps) => (
-  <Trouble title="This page has a fault" error={error} onRetry={reset} />
+  <Trouble title="Something went wrong" error={error} onRetry={reset} />
 );

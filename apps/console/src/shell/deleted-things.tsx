@@ -15,11 +15,11 @@ type Deletion = Pick<Shapes['ProjectDto'], 'deletedAt' | 'deletedBy' | 'deletedB
 interface DeletedThingsProps<Item extends Deletion> {
   readonly query: ReturnType<typeof pages<Item>>;
   readonly deletedOf: (item: Item) => Deleted;
-  /** Shows what it is, if its name does not say that. */
+  /** Renders an item whose name alone is ambiguous. */
   readonly present?: (item: Item) => ReactNode;
 }
 
-/** Below a list: what can still be brought back. */
+/** Lists the deleted items that can still be restored, below the main list. */
 export function DeletedThings<Item extends Deletion>({ query, deletedOf, present }: DeletedThingsProps<Item>) {
   const list = useInfiniteQuery(query);
   if (!list.data?.length) return null;
@@ -31,9 +31,9 @@ export function DeletedThings<Item extends Deletion>({ query, deletedOf, present
           <tr>
             <th>Name</th>
             <th>Deleted</th>
-            <th>Can come back until</th>
+            <th>Restorable until</th>
             <th>
-              <span className="unseen">Actions</span>
+              <span className="sr-only">Actions</span>
             </th>
           </tr>
         </thead>
@@ -47,17 +47,17 @@ export function DeletedThings<Item extends Deletion>({ query, deletedOf, present
                 <td data-label="Deleted">
                   {deletedAt && <When time={deletedAt} />} by <Person id={deletedBy} name={deletedByName} />
                 </td>
-                <td className="least" data-label="Until">
+                <td className="col-narrow" data-label="Restorable until">
                   {restorableUntil && <ClockTime time={restorableUntil} />}
                 </td>
-                <td className="least">
+                <td className="col-narrow">
                   <Button
                     size="compact-sm"
                     variant="default"
-                    aria-label={`Bring back ${deleted.name}`}
+                    aria-label={`Restore ${deleted.name}`}
                     onClick={() => void bringBack(deleted)}
                   >
-                    Bring back
+                    Restore
                   </Button>
                 </td>
               </tr>

@@ -14,7 +14,7 @@ const preview: DeletionPreview = {
   restorableUntil: null,
 };
 
-describe('the dialog before a deletion', () => {
+describe('DeletionDialog', () => {
   afterEach(() => jest.restoreAllMocks());
 
   const open = (told: DeletionPreview) => {
@@ -26,22 +26,22 @@ describe('the dialog before a deletion', () => {
     return { ...draw(dialog), confirmed };
   };
 
-  it('says what goes and who uses it, and wants the name of a project with production', async () => {
+  it('shows what will be deleted and what uses it, and requires typing the name of a project with a production environment', async () => {
     const { user, confirmed } = open(preview);
     const button = await screen.findByRole('button', { name: 'Delete' });
     const { textContent } = screen.getByRole('dialog');
     expect(textContent).toMatch(
-      /Perhaps more do: node-3 did not answer.*3 configs of its own.*production.*1 config, 2 running/,
+      /There may be more: node-3 did not respond.*3 configs in this project.*production.*1 config, 2 running/,
     );
-    expect(textContent).toContain('It cannot be brought back.');
+    expect(textContent).toContain('This cannot be undone.');
     await user.click(button);
     expect(confirmed).not.toHaveBeenCalled();
-    await user.type(screen.getByLabelText('Type shop to delete it'), 'shop');
+    await user.type(screen.getByLabelText('Type shop to confirm'), 'shop');
     await user.click(button);
     expect(confirmed).toHaveBeenCalledTimes(1);
   });
 
-  it('deletes nothing while it is not known what would go', async () => {
+  it('does not offer to delete until the preview has loaded', async () => {
     answer({});
     draw(
       <DeletionDialog kind="project" path={path} name="shop" onConfirm={() => undefined} onClose={() => undefined} />,

@@ -11,24 +11,24 @@ import { ClockTime } from '../ui/when';
 import { Written } from '../ui/written-text';
 import { instancesRun } from './audience';
 
-/** An environment is a project too. Others, such as users, are not run by any service. */
+/** Environments count as projects. `other` covers resources that no service reads, such as users. */
 type Kind = 'project' | 'config' | 'other';
 
 interface DeletionDialogProps {
   readonly kind: Kind;
-  /** The path of what would be deleted in the API. */
+  /** The API path of the resource. */
   readonly path: string;
-  /** For kind `other` it replaces the name in the preview, which may be a chat's secret URL. */
+  /** For kind `other`, this replaces the name in the preview, which may be a chat webhook's secret URL. */
   readonly name: string;
-  /** What else happens, such as to those who use it. */
+  /** Additional consequences of the deletion. */
   readonly children?: ReactNode;
-  /** The last line of the dialog, if there are other ways than to delete it at once. */
+  /** A custom footer, if there are options other than deleting immediately. */
   readonly ways?: (isConfirmed: boolean) => ReactNode;
   readonly onConfirm?: () => void;
   readonly onClose: () => void;
 }
 
-/** Says what would go, where it is, and who uses it. While that is not known, nothing can be deleted. */
+/** Shows what will be deleted, where it is and what uses it. Deleting is not possible until that has loaded. */
 export function DeletionDialog({ path, name, children, onClose, ...props }: DeletionDialogProps) {
   const answer = useQuery(deletionPreview(path));
   return (
@@ -68,7 +68,7 @@ function Confirmation({ kind, preview, children, ways, onConfirm, onClose }: Con
         <Return {...preview} />
         {isTyped && (
           <TextInput
-            label={`Type ${name} to delete it`}
+            label={`Type ${name} to confirm`}
             autoComplete="off"
             data-autofocus
             value={typed}
@@ -90,7 +90,7 @@ function Confirmation({ kind, preview, children, ways, onConfirm, onClose }: Con
   );
 }
 
-/** Whether it is in production, or takes production with it. */
+/** Whether the deletion affects a production environment. */
 function touchesProduction(kind: Kind, { name, projectId, projectName, parentName, environments }: DeletionPreview) {
   const isIt = (environment: string): boolean => isProduction({ environment });
   if (kind === 'project')
@@ -131,9 +131,9 @@ interface UseProps extends Pick<DeletionPreview, 'unreachableNodes'> {
 }
 
 const Use = ({ count, unreachableNodes = [] }: UseProps) => (
-  <p className={count > 0 ? 'wrong' : undefined}>
+  <p className={count > 0 ? 'error' : undefined}>
     {instancesRun(count)}.
-    {unreachableNodes.length > 0 && ` Perhaps more do: ${unreachableNodes.join(', ')} did not answer.`}
+    {unreachableNodes.length > 0 && ` There may be more: ${unreachableNodes.join(', ')} did not respond.`}
   </p>
 );
 
@@ -143,7 +143,7 @@ function OfConfig({ instances, environments, unreachableNodes }: DeletionPreview
     <>
       <Use count={instances - elsewhere} unreachableNodes={unreachableNodes} />
       {environments.length > 0 && (
-        <p>It stays in {environments.map(({ name }) => name).join(' and ')} until the deletion is promoted.</p>
+        <p>It remains in {environments.map(({ name }) => name).join(' and ')} until the deletion is promoted.</p>
       )}
     </>
   );
@@ -155,13 +155,13 @@ const OfProject = ({ configs, instances, environments, unreachableNodes }: Delet
   <>
     <Use count={instances} unreachableNodes={unreachableNodes} />
     <div>
-      With it go
+      This also deletes
       <ul className="changes">
-        <li>{configsOf(configs)} of its own</li>
+        <li>{configsOf(configs)} in this project</li>
         {environments.map((environment) => (
           <li key={environment.projectId}>
             <EnvironmentBadge project={{ environment: environment.name }} /> {configsOf(environment.configs)},{' '}
-            {environment.instances === 0 ? 'no service' : `${environment.instances} running`}
+            {environment.instances === 0 ? 'no services' : `${environment.instances} running`}
           </li>
         ))}
       </ul>
@@ -169,18 +169,18 @@ const OfProject = ({ configs, instances, environments, unreachableNodes }: Delet
   </>
 );
 
-/** Nothing in this century ends later. The node says so of what stays for as long as its project. */
+/** The node reports a far-future date for items that can be restored for as long as their project exists. */
 const withoutEnd = '2100';
 
 const Return = ({ restorableUntil }: DeletionPreview) => (
   <p>
     {restorableUntil === null ? (
-      'It cannot be brought back.'
+      'This cannot be undone.'
     ) : restorableUntil > withoutEnd ? (
-      'It can be brought back, with its history.'
+      'It can be restored later, with its history.'
     ) : (
       <>
-        It can be brought back until <ClockTime time={restorableUntil} />.
+        It can be restored until <ClockTime time={restorableUntil} />.
       </>
     )}
   </p>

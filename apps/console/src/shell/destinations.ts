@@ -6,7 +6,7 @@ interface Destination<To extends string> {
   readonly icon: IconName;
   readonly label: string;
   readonly to: To;
-  /** Whether it is about the project itself, and not about its configs. */
+  /** Whether it belongs in the Settings group. */
   readonly isSetting?: boolean;
 }
 
@@ -20,18 +20,15 @@ const setting = <To extends string>(icon: IconName, label: string, to: To): Dest
   isSetting: true,
 });
 
-/**
- * The screens that can be reached from everywhere, in the order of the navigation. Those that the user may not see are
- * left out.
- */
+/** The screens in the navigation, in order. Those that the user cannot access are left out. */
 export function useDestinations(projectId: string | undefined) {
   const { data: self } = useQuery(me());
   const { data: may } = useQuery({ ...permissions(projectId ?? ''), enabled: projectId !== undefined });
   const ofProject = [
     destination('configs', 'Configs', '/projects/$projectId/configs'),
     destination('activity', 'Activity', '/projects/$projectId/activity'),
-    destination('changes', 'Changes', '/projects/$projectId/changes'),
-    destination('requests', 'Requests', '/projects/$projectId/requests'),
+    destination('changes', 'Drafts', '/projects/$projectId/changes'),
+    destination('requests', 'Change requests', '/projects/$projectId/requests'),
     destination('environments', 'Environments', '/projects/$projectId/environments'),
     destination('compare', 'Compare', '/projects/$projectId/compare'),
     setting('secret', 'Secrets', '/projects/$projectId/secrets'),
@@ -41,15 +38,15 @@ export function useDestinations(projectId: string | undefined) {
     ...(may?.permissions.includes('project.update')
       ? [setting('webhooks', 'Webhooks', '/projects/$projectId/webhooks')]
       : []),
-    ...(may?.permissions.includes('audit.read') ? [setting('audit', 'Audit', '/projects/$projectId/audit')] : []),
+    ...(may?.permissions.includes('audit.read') ? [setting('audit', 'Audit log', '/projects/$projectId/audit')] : []),
   ];
   const ofAll = [
     destination('projects', 'Projects', '/'),
     destination('activity', 'All activity', '/activity'),
-    destination('requests', 'All requests', '/requests'),
+    destination('requests', 'All change requests', '/requests'),
     destination('schemas', 'Schemas', '/schemas'),
     ...(self?.isAdmin
-      ? [destination('members', 'Users', '/users'), destination('audit', 'System audit', '/audit')]
+      ? [destination('members', 'Users', '/users'), destination('audit', 'System audit log', '/audit')]
       : []),
     destination('cluster', 'Cluster', '/cluster'),
   ];

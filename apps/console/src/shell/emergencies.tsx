@@ -14,10 +14,10 @@ import { Written } from '../ui/written-text';
 
 const longestReason = 160;
 
-/** What was changed here without approval, until somebody else has looked at it. */
+/** Flags the project's emergency changes until another user acknowledges them. */
 export function Emergencies({ projectId }: { projectId: string }) {
   const { data: waiting = [] } = useQuery(waitingRequests());
-  // Its own page has the same button.
+  // Skip the change request that is open, because its page has the same button.
   const { requestId } = useParams({ strict: false });
   const [first, ...others] = waiting.filter(
     ({ id, projectIds, actions }) => id !== requestId && projectIds.includes(projectId) && actions.includes('seen'),
@@ -29,7 +29,7 @@ export function Emergencies({ projectId }: { projectId: string }) {
 interface EmergencyProps {
   readonly projectId: string;
   readonly request: ChangeRequest;
-  /** How many more there are: their page lists them, so that they push nothing away here. */
+  /** How many more there are. They are only linked, so that the banner stays small. */
   readonly others: number;
 }
 
@@ -43,9 +43,9 @@ function Emergency({ projectId, request, others }: EmergencyProps) {
     },
   );
   return (
-    <Alert color="red" icon={<Icon name="alert" />} role="status" title="Changed without approval" mb="md">
+    <Alert color="red" icon={<Icon name="alert" />} role="status" title="Emergency change" mb="md">
       <Group justify="space-between" gap="sm">
-        <span className="grows">
+        <span className="grow">
           <TextLink
             to="/projects/$projectId/requests/$requestId"
             params={{ projectId, requestId }}
@@ -60,7 +60,7 @@ function Emergency({ projectId, request, others }: EmergencyProps) {
             <>
               {' '}
               <TextLink to="/projects/$projectId/requests" params={{ projectId }} underline="always" inherit>
-                {others === 1 ? 'One more' : `${others} more`}
+                {others === 1 ? '1 more' : `${others} more`}
               </TextLink>
             </>
           )}
@@ -71,7 +71,7 @@ function Emergency({ projectId, request, others }: EmergencyProps) {
           onClick={() => confirmSeen.mutate(undefined)}
           loading={confirmSeen.isPending}
         >
-          I have looked at it
+          Acknowledge
         </ChangeButton>
       </Group>
     </Alert>

@@ -4,8 +4,7 @@ import { SignInWays } from '../screens/sign-in/sign-in-ways';
 import { usePause } from './use-pause';
 
 /**
- * Asks for a new login above the page. The page stays as it is: no typed text is lost, and waiting requests continue
- * afterwards.
+ * Asks the user to sign in again without leaving the page: no edits are lost, and pending requests resume afterwards.
  */
 export function EndedLogin({ user }: { user: User | undefined }) {
   const isPaused = usePause(user !== undefined);
@@ -15,11 +14,11 @@ export function EndedLogin({ user }: { user: User | undefined }) {
       onClose={() => undefined}
       withCloseButton={false}
       closeOnEscape={false}
-      title="Your login has ended"
+      title="Your session has expired"
       zIndex={1000}
     >
       <Stack>
-        <Text size="sm">Sign in again to go on. Everything that you typed is still there.</Text>
+        <Text size="sm">Sign in again to continue. Your edits are still here.</Text>
         <SignInWays key={user?.id} knownEmail={user?.email} isOverPage />
       </Stack>
     </Modal>

@@ -5,23 +5,23 @@ import { stageOf } from '../ui/environment';
 
 export type Project = Shapes['ProjectDto'];
 
-/** A project with its environments, between which the user can switch. */
+/** A base project and its environments, which the user can switch between. */
 export interface Family {
   readonly here: Project;
   readonly parent: Project | undefined;
-  /** Those that the user may open. The project itself comes first. */
+  /** The ones that the user can open, base project first. */
   readonly all: readonly Project[];
-  /** Environments of which the user knows only the name. */
+  /** Environments that the user can see by name but cannot open. */
   readonly closed: readonly Project[];
-  /** Whether there are environments. Without any, no label is needed. */
+  /** Whether there are any environments. If not, no environment badge is needed. */
   readonly isDivided: boolean;
 }
 
 const placeOnWay = (project: Project): number => (project.parentId === null ? 0 : stageOf(project) || 0.5);
-/** The project itself, then the way to production. Names that say nothing about it come after the project. */
+/** Base project first, then environments with no recognizable stage, then the stages up to production. */
 const byWay = (one: Project, other: Project): number => placeOnWay(one) - placeOnWay(other);
 
-/** Only project admins are told of every environment. Others know those in which they have a role. */
+/** Only project admins can list all environments. Other users know only those in which they have a role. */
 export function useFamily(projectId: string | undefined): Family | undefined {
   const { data: self } = useQuery(me());
   const { data: here } = useQuery({ ...project(projectId ?? ''), enabled: projectId !== undefined });
@@ -36,7 +36,7 @@ export function useFamily(projectId: string | undefined): Family | undefined {
     queries: known.map((role) => project(role.projectId)),
     combine: (answers) => answers.flatMap(({ data }) => data ?? []).toSorted(byEnvironment),
   });
-  // Without its parent, an environment would look like a project of its own.
+  // Wait for the parent, or an environment would briefly look like a standalone project.
   if (!here || !self || isLoading) return undefined;
   const isOpen = ({ id }: Project): boolean => self.isAdmin || self.roles.some((role) => role.projectId === id);
   const all = [...(parent ? [parent] : []), ...(seesAll ? every.filter(isOpen) : some)].toSorted(byWay);

@@ -2,14 +2,14 @@ import type { Shapes } from '../api/client';
 import { placeOf } from '../ui/change-list';
 import { Written } from '../ui/written-text';
 
-/** As the node takes them apart. */
+/** Splits a query into terms, the same way as the node. */
 export const wordsOf = (text: string): readonly string[] =>
   text
     .split(/\s+/)
     .map((word) => word.replace(/(.)[:,]$/, '$1'))
     .filter(Boolean);
 
-/** A text in which these words stand out. */
+/** Highlights the search terms in a text. */
 export function Marked({ text, words }: { text: string; words: readonly string[] }) {
   if (words.length === 0) return text;
   const pattern = words.map((word) => word.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')).join('|');
@@ -23,10 +23,10 @@ interface FoundValuesProps {
   readonly words: readonly string[];
 }
 
-/** The member of a reference says nothing to people. */
+/** Omits the `$secret` field of a reference, which means nothing to users. */
 const shownPlace = (pointer: string): string => placeOf(pointer.replace(/\/\$secret$/, ''));
 
-/** The values of a config that have what somebody has looked for. */
+/** The values of a config that match the search. */
 export const FoundValues = ({ values, words }: FoundValuesProps) => (
   <div className="values">
     {values.map(({ pointer, text }) => (

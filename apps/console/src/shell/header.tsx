@@ -37,7 +37,7 @@ export function Header({ isMenuOpen, onMenu }: HeaderProps) {
             opened={isMenuOpen}
             onClick={onMenu}
             size="sm"
-            aria-label={isMenuOpen ? 'Close the menu' : 'Open the menu'}
+            aria-label={isMenuOpen ? 'Close menu' : 'Open menu'}
             aria-expanded={isMenuOpen}
           />
         </span>
@@ -63,7 +63,7 @@ export function Header({ isMenuOpen, onMenu }: HeaderProps) {
   );
 }
 
-/** The current project and environment, with menus to switch to others. */
+/** The current project and environment, with menus for switching. */
 function Place({ family }: { family: Family | undefined }) {
   const { key, projectId } = useParams({ strict: false });
   const name = family && (family.parent ?? family.here).name;
@@ -130,7 +130,7 @@ function OtherProjects() {
         </MenuLink>
       ))}
       <Menu.Divider />
-      {all.length > mostProjects && <Menu.Item onClick={openPalette}>Find another</Menu.Item>}
+      {all.length > mostProjects && <Menu.Item onClick={openPalette}>Find another project</Menu.Item>}
       <MenuLink to="/">All projects</MenuLink>
     </>
   );
@@ -138,7 +138,7 @@ function OtherProjects() {
 
 function Account() {
   const state = useSubject(login.state);
-  const email = state.is === 'in' ? state.user.email : '';
+  const email = state.is === 'signedIn' ? state.user.email : '';
   const [isAsking, asking] = useDisclosure();
   const signOut = (): void => void login.end().catch(tellTrouble);
   return (
@@ -153,7 +153,7 @@ function Account() {
           <Menu.Label>
             <Written>{email}</Written>
           </Menu.Label>
-          <MenuLink to="/account">My logins</MenuLink>
+          <MenuLink to="/account">Sessions and tokens</MenuLink>
           <Menu.Item component="a" href={`${nodeUrl}/docs`}>
             API documentation
           </Menu.Item>
@@ -162,7 +162,7 @@ function Account() {
         </Menu.Dropdown>
       </Menu>
       <Question isOpen={isAsking} onClose={asking.close} label="Sign out" onConfirm={signOut}>
-        What you have edited in this tab and not published is lost then.
+        Your unpublished drafts in this tab will be lost.
       </Question>
     </>
   );

@@ -2,17 +2,17 @@ import { Kbd, Modal } from '@mantine/core';
 import { useDisclosure, useHotkeys } from '@mantine/hooks';
 
 const keys = [
-  ['Ctrl+K', 'Find configs, projects, schemas and screens'],
+  ['Ctrl+K', 'Search configs, projects, schemas and screens'],
   ['/', 'Filter the list'],
-  ['Ctrl+S', 'See the difference of a config before it is published'],
-  ['Ctrl+Enter', 'Publish it'],
-  ['Ctrl+Z', 'Undo, in the form and in the text'],
-  ['Ctrl+Space', 'Proposals in the text'],
-  ['Alt+↑ Alt+↓', 'Move an entry of a list'],
-  ['?', 'This list'],
+  ['Ctrl+S', "Review a config's diff before publishing"],
+  ['Ctrl+Enter', 'Publish from the review'],
+  ['Ctrl+Z', 'Undo, in the form or the JSON editor'],
+  ['Ctrl+Space', 'Show suggestions in the JSON editor'],
+  ['Alt+↑ Alt+↓', 'Move a list entry'],
+  ['?', 'Show this list'],
 ] as const;
 
-/** The keys that work on every screen, and `?`, which lists them. */
+/** Registers the global shortcuts, including `?`, which lists them all. */
 export function Keys() {
   const [isOpen, list] = useDisclosure();
   useHotkeys([
@@ -21,12 +21,12 @@ export function Keys() {
     ['/', () => document.querySelector<HTMLInputElement>('main [data-filter]')?.focus()],
   ]);
   return (
-    <Modal opened={isOpen} onClose={list.close} title="Keys">
+    <Modal opened={isOpen} onClose={list.close} title="Keyboard shortcuts">
       <table className="rows">
         <tbody>
           {keys.map(([key, does]) => (
             <tr key={key}>
-              <td className="least">
+              <td className="col-narrow">
                 <Kbd>{key}</Kbd>
               </td>
               <td>{does}</td>

@@ -12,13 +12,13 @@ import { Written } from '../ui/written-text';
 import { useDestinations } from './destinations';
 
 const states: Readonly<Record<NodeHealth['is'], string>> = {
-  well: 'ready',
-  alone: 'takes no changes',
+  healthy: 'ready',
+  noQuorum: 'read-only',
   unready: 'not ready',
-  away: 'does not answer',
+  unreachable: 'unreachable',
 };
 
-/** How many things there wait for the user. */
+/** The number of items that need the user's attention. */
 const Badge = ({ count = 0 }: { count?: number | undefined }) => count > 0 && <span className="badge">{count}</span>;
 
 export function Navigation() {
@@ -30,7 +30,7 @@ export function Navigation() {
   const { data: waiting = [] } = useQuery(waitingRequests());
   const ofThis = waiting.filter(({ projectIds }) => projectIds.includes(projectId ?? ''));
   const counts: Readonly<Record<string, number>> = {
-    ...{ Changes: drafts.length, Requests: ofThis.length, 'All requests': waiting.length },
+    ...{ Drafts: drafts.length, 'Change requests': ofThis.length, 'All change requests': waiting.length },
   };
   const inProject = (isWanted: boolean) =>
     ofProject

@@ -2,7 +2,7 @@ import { TextLink } from '../ui/links';
 import { Empty } from '../ui/empty';
 
 export const NotHere = () => (
-  <Empty icon="search" title="There is no such page">
+  <Empty icon="search" title="Page not found">
     <TextLink to="/">All projects</TextLink>
   </Empty>
 );

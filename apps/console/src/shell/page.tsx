@@ -18,7 +18,7 @@ import { NodeBanner } from './node-banner';
 import { Palette } from './palette';
 import { ShortSessions } from './short-sessions';
 
-/** The frame of every screen. Without a login, the sign-in is shown instead, at the same address. */
+/** The root layout. Without a session, it shows the sign-in screen at the same URL. */
 export function Page() {
   const state = useSubject(login.state);
   const [failure, setFailure] = useState<unknown>();
@@ -26,39 +26,39 @@ export function Page() {
     login.start().catch(setFailure);
   }, []);
   useEffect(watchHealth, []);
-  useEffect(() => void (state.is === 'in' && arrival.set(undefined)), [state.is]);
-  // The link to the provider leads back to the address at which it was drawn.
+  useEffect(() => void (state.is === 'signedIn' && arrival.set(undefined)), [state.is]);
+  // Re-render on navigation, because the SSO link embeds the current URL.
   useLocation();
   const retry = (): void => {
     setFailure(undefined);
     login.start().catch(setFailure);
   };
   if (state.is === 'refused') return <SignInScreen refusal={state.reason} />;
-  if (state.is === 'left') return <SignInScreen hasLeft />;
-  if (state.is === 'out' && !state.lastUser) return <SignInScreen />;
+  if (state.is === 'signedOutElsewhere') return <SignInScreen hasLeft />;
+  if (state.is === 'signedOut' && !state.lastUser) return <SignInScreen />;
   if (state.is === 'starting')
     return (
       <Center component="main" mih="100dvh" p="md">
         {failure ? <Trouble error={failure} onRetry={retry} /> : <Loader aria-label="Loading" />}
       </Center>
     );
-  return <Shell endedFor={state.is === 'out' ? state.lastUser : undefined} />;
+  return <Shell endedFor={state.is === 'signedOut' ? state.lastUser : undefined} />;
 }
 
 function Shell({ endedFor }: { endedFor: Parameters<typeof EndedLogin>[0]['user'] }) {
   const [isMenuOpen, menu] = useDisclosure();
   const { pathname } = useLocation();
   useEffect(menu.close, [pathname]);
-  // Reads outdated data again, because requests may have failed while nobody was logged in.
+  // Refetch stale data, because requests may have failed while the user was signed out.
   useEffect(() => void (endedFor === undefined && queries.refetchQueries({ type: 'active', stale: true })), [endedFor]);
   return (
     <div className="shell" data-menu={isMenuOpen || undefined}>
       <a href="#content" className="skip">
-        Skip to the content
+        Skip to content
       </a>
       <Header isMenuOpen={isMenuOpen} onMenu={menu.toggle} />
       <Navigation />
-      {isMenuOpen && <div className="veil" onClick={menu.close} />}
+      {isMenuOpen && <div className="backdrop" onClick={menu.close} />}
       <main id="content" tabIndex={-1}>
         <NodeBanner />
         <ShortSessions />

@@ -16,16 +16,18 @@ import { isInProduction, PlaceName, usePlaces } from './places';
 
 const settleMs = 200;
 const mostConfigs = 12;
-/** The most results of each other kind. */
+/** The maximum number of results of each other kind. */
 const most = 5;
 
 const isOpen = new Subject(false);
 export const openPalette = (): void => isOpen.set(true);
 const close = (): void => isOpen.set(false);
 
-/** Ctrl+K: finds configs by key and content in all projects that the user sees, and everything else by name. */
+/**
+ * The Ctrl+K command palette. Finds configs by key and content in all the user's projects, and everything else by name.
+ */
 export function Palette() {
-  // Also in fields and in the text editor, where the browser would otherwise start its own search.
+  // Also active in inputs and the JSON editor, where the browser would otherwise start its own search.
   useHotkeys([['mod+K', openPalette]], [], true);
   return (
     <Modal
@@ -34,7 +36,7 @@ export function Palette() {
       title="Search"
       size="lg"
       centered={false}
-      // Closes at once: if it was opened again while it fades, it would still contain the previous text.
+      // No fade-out: if reopened while fading, it would still contain the previous query.
       transitionProps={{ duration: 0 }}
     >
       <Search />
@@ -44,18 +46,18 @@ export function Palette() {
 
 const idOf = (place: number): string => `found-${place}`;
 
-/** The focus stays in the field, while the arrow keys choose in the list below it. */
+/** The focus stays in the input while the arrow keys move through the results. */
 function Search() {
   const [query, setQuery] = useState('');
   const [asked] = useDebouncedValue(query.trim(), settleMs);
   const { results, isReading } = useResults(asked);
-  // By id, because later answers change its place in the list.
+  // Tracked by ID, because later responses can move it in the list.
   const [chosenId, setChosenId] = useState('');
   const chosen = Math.max(
     results.findIndex(({ id }) => id === chosenId),
     0,
   );
-  /** True after Enter until the results for the typed text are there. */
+  /** True from Enter until the results for the typed query have loaded. */
   const [isDecided, setIsDecided] = useState(false);
   const isSettled = asked === query.trim() && !isReading;
   const go = (result: Result | undefined): void => {
@@ -74,7 +76,7 @@ function Search() {
     if (step) setChosenId(results.at((chosen + step) % results.length)?.id ?? '');
     else if (event.key === 'Enter') {
       setIsDecided(true);
-      // Keeps the chosen result when more arrive.
+      // Keep the selected result when more arrive.
       if (asked === query.trim()) setChosenId(results[chosen]?.id ?? '');
     } else return;
     event.preventDefault();
@@ -82,10 +84,10 @@ function Search() {
   return (
     <>
       <TextInput
-        aria-label="Find configs, projects, schemas and screens"
-        placeholder="Find configs, projects, schemas, screens"
+        aria-label="Search configs, projects, schemas and screens"
+        placeholder="Search configs, projects, schemas, screens"
         leftSection={<Icon name="search" />}
-        // Focused at once, because people go on typing right after Ctrl+K.
+        // Focus immediately, because users keep typing right after Ctrl+K.
         autoFocus
         data-autofocus
         maxLength={200}
@@ -101,7 +103,7 @@ function Search() {
         aria-controls="found"
         aria-activedescendant={results.length > 0 ? idOf(chosen) : undefined}
       />
-      <div id="found" role="listbox" aria-label="Found" className="found">
+      <div id="found" role="listbox" aria-label="Results" className="found">
         {results.map((result, at) => (
           <div
             key={result.id}
@@ -109,7 +111,8 @@ function Search() {
             role="option"
             aria-selected={at === chosen}
             onClick={() => go(result)}
-            // Browsers also report a move when the list appears under a resting mouse. That must not choose a result.
+            // Browsers also fire mousemove when the list appears under a stationary pointer. That must not select a
+            // result.
             onMouseMove={({ movementX, movementY }) => {
               if (movementX !== 0 || movementY !== 0) setChosenId(result.id);
             }}
@@ -119,7 +122,7 @@ function Search() {
           </div>
         ))}
       </div>
-      {results.length === 0 && <p role="status">{isSettled ? 'Nothing matches' : 'Looking…'}</p>}
+      {results.length === 0 && <p role="status">{isSettled ? 'No results' : 'Searching…'}</p>}
     </>
   );
 }
@@ -128,9 +131,9 @@ interface Result {
   readonly id: string;
   readonly icon: IconName;
   readonly text: ReactNode;
-  /** The project of the result, or its kind. */
+  /** The result's project or kind. */
   readonly about?: ReactNode;
-  /** Where it has what was asked for, if its name does not say that. */
+  /** The matching values, if the match is not in the name. */
   readonly values?: ReactNode;
   readonly go: () => Promise<void>;
 }
@@ -153,8 +156,8 @@ function useResults(asked: string): { readonly results: readonly Result[]; reado
   const countIn = (key: string): number =>
     words.filter((word) => key.toLowerCase().includes(word.toLowerCase())).length;
   /**
-   * Sorts configs with exactly this key first, then those whose keys have most of the words. Of those that are alike,
-   * production comes first, then this project.
+   * Exact key matches rank first, then keys that contain the most search terms. Ties go to production, then to the
+   * current project.
    */
   const distance = ({ projectId, key }: { readonly projectId: string; readonly key: string }): number =>
     (key === asked ? 0 : 4 * (1 + words.length - countIn(key))) +
@@ -163,10 +166,10 @@ function useResults(asked: string): { readonly results: readonly Result[]; reado
   const isMeant = ({ label }: { readonly label: string }): boolean => label.toLowerCase().includes(asked.toLowerCase());
   const screens = [
     ...ofProject.filter(isMeant).map(({ icon, label, to }): Result => ({
-      ...{ id: to, icon, text: label, about: 'of this project' },
+      ...{ id: to, icon, text: label, about: 'in this project' },
       go: () => navigate({ to, params: { projectId: here ?? '' } }),
     })),
-    ...[...ofAll, { icon: 'account', label: 'My logins', to: '/account' } as const]
+    ...[...ofAll, { icon: 'account', label: 'Sessions and tokens', to: '/account' } as const]
       .filter(isMeant)
       .map(({ icon, label, to }): Result => ({ id: to, icon, text: label, go: () => navigate({ to }) })),
   ];
@@ -201,7 +204,7 @@ function useResults(asked: string): { readonly results: readonly Result[]; reado
     go: () => navigate({ to: '/search', search: { q: asked } }),
   };
   return {
-    // Few screens match a text, but many configs do, so screens come first.
+    // Screens come first, because few of them match a query while many configs do.
     results: isAsked ? [...screens, ...things, ...(items.length > 0 ? [all] : [])] : [...things, ...screens],
     isReading: [byKey, byText, itsProjects, itsSchemas, itsUsers].some(({ isFetching }) => isFetching),
   };

@@ -7,13 +7,13 @@ import type { Project } from './family';
 /** A project or an environment. */
 export interface Place {
   readonly project: Project;
-  /** The project of an environment, if the user may see it. */
+  /** An environment's base project, if the user has access to it. */
   readonly parent: Project | undefined;
 }
 
 type Places = ReadonlyMap<string, Place>;
 
-/** Projects by their ids, for lists that have several. */
+/** Loads projects by ID, for lists that span several. */
 export function usePlaces(projectIds: readonly string[]): Places {
   const read = (ids: readonly string[]) => ({
     queries: ids.map((projectId) => ({ ...project(projectId), retry: false })),
@@ -29,13 +29,13 @@ export function usePlaces(projectIds: readonly string[]): Places {
   );
 }
 
-/** The name of an environment means little alone, so that of its project comes before it. */
+/** An environment's name is ambiguous alone, so it is prefixed with the project's name. */
 export const nameOfPlace = ({ project: { name }, parent }: Place): string =>
   parent ? `${parent.name} › ${name}` : name;
 
 export const isInProduction = (place: Place | undefined): boolean => place !== undefined && isProduction(place.project);
 
-/** An environment in its colour, with the name of its project. */
+/** An environment's badge with the name of its project. */
 export const PlaceName = ({ place: { project: here, parent } }: { place: Place }) => (
   <span className="place-name">
     {here.environment !== null && <EnvironmentBadge project={here} />}

@@ -9,7 +9,7 @@ import { TextLink } from '../ui/links';
 import { Trouble } from '../ui/trouble';
 import { Emergencies } from './emergencies';
 
-/** The frame of all screens of a project. It keeps them up to date while others make changes. */
+/** The layout of all project screens. Watches the project, so that they reflect other users' changes. */
 export function ProjectFrame() {
   const { projectId } = useParams({ from: '/projects/$projectId' });
   const { error, data, refetch } = useQuery(project(projectId));
@@ -17,8 +17,8 @@ export function ProjectFrame() {
   useEffect(() => (isThere ? followProject(projectId) : undefined), [projectId, isThere]);
   if (hasCode(error, 'project-not-found'))
     return (
-      <Empty icon="projects" title="There is no such project">
-        <p>Or you have no role in it: one of its administrators can give you one.</p>
+      <Empty icon="projects" title="Project not found">
+        <p>It may not exist, or you may not be a member. A project admin can add you.</p>
         <TextLink to="/">All projects</TextLink>
       </Empty>
     );

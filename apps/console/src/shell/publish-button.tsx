@@ -9,7 +9,10 @@ interface PublishButtonProps extends Omit<ChangeButtonProps, 'onClick' | 'loadin
   readonly onClick: () => void;
 }
 
-/** Publishes to a project or environment, as soon as `Audience` can say who runs it, and not without that. */
+/**
+ * A publish button that waits until the project's connected instances are known, and is disabled if they cannot be
+ * loaded.
+ */
 export function PublishButton({ projectId, loading, onClick, disabled = false, ...props }: PublishButtonProps) {
   const isKnown = useIsAudienceKnown(projectId);
   const { decide, isWaiting } = useDecision(isKnown !== undefined, () => void (isKnown && onClick()));

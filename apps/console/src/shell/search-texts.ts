@@ -1,10 +1,13 @@
-/** Reads these parameters of the address as text, and leaves out empty ones. */
+/** Reads the named URL search parameters as strings, omitting empty ones. */
 export const textsIn = <Name extends string>(search: Record<string, unknown>, ...names: readonly Name[]) =>
   Object.fromEntries(names.flatMap((name) => (search[name] ? [[name, String(search[name])]] : []))) as {
     readonly [Each in Name]?: string;
   };
 
-/** All parameters are texts. The router would take some for numbers, such as a code of digits with an `e`. */
+/**
+ * Treats all parameters as strings. The router's default parser would turn some into numbers, e.g. a code made of
+ * digits and an `e`.
+ */
 export const searchOfTexts = {
   parseSearch: (search: string): Record<string, string> => Object.fromEntries(new URLSearchParams(search)),
   stringifySearch: (search: Record<string, unknown>): string => {

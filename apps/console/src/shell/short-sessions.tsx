@@ -16,7 +16,7 @@ export function ShortSessions() {
   const pathname = useRouterState({
     select: ({ resolvedLocation, location }) => (resolvedLocation ?? location).pathname,
   });
-  const { renewAt = Infinity, shortSessions = 0 } = state.is === 'in' ? state : {};
+  const { renewAt = Infinity, shortSessions = 0 } = state.is === 'signedIn' ? state : {};
   // Not on mount: a failed renewal returns to this page, and would loop.
   useDidUpdate(() => {
     if (Date.now() >= renewAt) location.replace(providerLink());

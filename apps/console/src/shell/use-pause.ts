@@ -3,8 +3,8 @@ import { useEffect, useState } from 'react';
 const pauseMs = 2_000;
 
 /**
- * True once nobody has pressed a key for a moment. A dialog that opens while somebody types would take the next
- * letters.
+ * True once the user has stopped typing for a moment. A dialog that opened mid-typing would swallow the next
+ * keystrokes.
  */
 export function usePause(isAwaited: boolean): boolean {
   const [isPaused, setIsPaused] = useState(false);

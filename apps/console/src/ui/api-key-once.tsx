@@ -11,20 +11,18 @@ const config = await connect({
 });
 console.log(config.keys()); // Read one with config.get(key).`;
 
-/** Shows a new API key, which nobody can see again later, with examples of its use. */
+/** Shows a new API key, which cannot be retrieved later, with usage examples. */
 export function ApiKeyOnce({ apiKey, onDone }: { apiKey: string | undefined; onDone: () => void }) {
   if (apiKey === undefined)
-    return <Text>The key was made, but its answer was lost. Replace the key under “API key” to see one.</Text>;
+    return <Text>The key was created, but the response was lost. Rotate it under “API key” to get a new one.</Text>;
   return (
     <Stack>
-      <Text size="sm">
-        Services read the configs with this key. It is shown only now: copy it to where they find it.
-      </Text>
+      <Text size="sm">Services use this key to read configs. Copy it now: it will not be shown again.</Text>
       <CopiedText label="API key" text={apiKey} />
-      <Text size="sm">Read all configs in a shell:</Text>
+      <Text size="sm">Read all configs from a shell:</Text>
       <CopiedText label="command" text={`curl ${nodeUrl}/v1/read -H 'X-API-Key: ${apiKey}'`} />
       <Text size="sm">
-        Or in a Node.js service, with live updates. It needs the config-guardian package, and the key in API_KEY:
+        Or from a Node.js service, with live updates. Install the config-guardian package and set API_KEY:
       </Text>
       <CopiedText label="code" text={nodeSnippet} />
       <Group justify="flex-end">

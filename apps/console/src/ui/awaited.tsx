@@ -10,15 +10,12 @@ interface Answer<Data> {
 
 interface AwaitedProps<Data> {
   readonly answer: Answer<Data>;
-  /** The approximate height of the content, for its placeholder. */
+  /** The approximate height of the content, for the loading skeleton. */
   readonly height?: number;
   readonly children: (data: Data) => ReactNode;
 }
 
-/**
- * Shows the data of a query. Until they arrive, there is a placeholder. If they do not, the reason and a button to try
- * again.
- */
+/** Renders a query's data, a skeleton while it loads, or its error with a retry button. */
 export function Awaited<Data>({ answer: { data, error, refetch }, height = 160, children }: AwaitedProps<Data>) {
   if (data !== undefined) return children(data);
   if (error) return <Trouble error={error} onRetry={() => void refetch()} />;

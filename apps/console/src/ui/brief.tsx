@@ -1,8 +1,8 @@
 import { Written } from './written-text';
 
-/** A name in a list: at most two lines, with the whole name as a tooltip. */
+/** A name in a list, clamped to two lines, with the full text as a tooltip. */
 export const Brief = ({ text, isCode = false }: { text: string; isCode?: boolean }) => (
-  <span className="brief" title={text}>
+  <span className="clamped" title={text}>
     <Written isCode={isCode}>{text}</Written>
   </span>
 );

@@ -5,13 +5,13 @@ import { useOutage } from '../api/node-health';
 import { disabledAttributes } from './use-decision';
 
 export interface ChangeButtonProps extends ButtonProps, ElementProps<'button', keyof ButtonProps> {
-  /** Why it cannot be pressed yet. If the page shows the reason elsewhere, `disabled` is enough. */
+  /** Why the button is disabled. If the page shows the reason elsewhere, use `disabled` instead. */
   readonly hindrance?: string | undefined;
-  /** False while the hindrance may be outdated, because the last edit is being checked. */
+  /** False while the last edit is being validated, so `disabledReason` may be stale. */
   readonly isChecked?: boolean;
 }
 
-/** A button that sends a change. If that is not possible now, the reason is shown beside it. */
+/** A button that submits a change. While that is not possible, the reason is shown next to it. */
 export function ChangeButton({ hindrance, isChecked = true, disabled = false, ...props }: ChangeButtonProps) {
   const id = useId();
   const outage = useOutage();
@@ -19,7 +19,7 @@ export function ChangeButton({ hindrance, isChecked = true, disabled = false, ..
   return (
     <>
       {why !== undefined && (
-        <span id={id} className="why">
+        <span id={id} className="hint">
           {why}
         </span>
       )}

@@ -7,7 +7,7 @@ const filler = 'x'.repeat(500);
 const sides = (): readonly unknown[] => ['del', 'ins'].map((tag) => document.querySelector(tag)?.textContent);
 
 describe('long values in a list of changes', () => {
-  it('show where they differ, and are shown in full on request', async () => {
+  it('are truncated around their difference, and can be expanded', async () => {
     const [before, after] = [`"${filler}internal"`, `"${filler}example"`];
     const { user } = draw(<ChangeList changes={[{ pointer: '/url', before, after }]} />);
     expect(sides()).toEqual([expect.stringMatching(/…x+internal"$/), expect.stringMatching(/…x+example"$/)]);
@@ -15,7 +15,7 @@ describe('long values in a list of changes', () => {
     expect(sides()).toEqual([before, after]);
   });
 
-  it('do not look the same when the server has omitted both', () => {
+  it('look different when the server has omitted both', () => {
     draw(<ChangeList changes={toFirstChanges([{ pointer: '/url', kind: 'changed', isCut: true }])} />);
     expect(sides()).toEqual(['(a long value)', '(another long value)']);
   });

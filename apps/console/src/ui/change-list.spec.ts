@@ -1,13 +1,13 @@
 import { placeWithEntries } from './change-list';
 
-describe('the place of a change', () => {
+describe('formatChangePath', () => {
   it.each([
     ['', undefined, 'the whole value'],
     ['/pool/max', undefined, 'pool › max'],
     ['/rules/16/share', [1], 'rules › entry 17 › share'],
     ['/3/a~1b/0', [0, 2], 'entry 4 › a/b › entry 1'],
     ['/pages/404', undefined, 'pages › 404'],
-  ])('%s with the positions %j is told as people count', (pointer, positions, place) => {
+  ])('formats %s with array positions %j, counting entries from 1', (pointer, positions, place) => {
     expect(placeWithEntries({ pointer, positions })).toBe(place);
   });
 });

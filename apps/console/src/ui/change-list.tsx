@@ -6,7 +6,7 @@ import { Written } from './written-text';
 
 interface ShownPlace {
   readonly pointer: string;
-  /** Which parts of the pointer are positions in lists. */
+  /** Which segments of the pointer are array indexes. */
   readonly positions?: readonly number[] | undefined;
 }
 
@@ -16,16 +16,16 @@ export interface ShownChange extends ShownPlace {
   readonly after?: string | undefined;
 }
 
-/** Converts the changes in an answer of the node. */
+/** Converts the changes in an API response. */
 export const toChanges = (changes: readonly Shapes['ChangeDto'][]): readonly ShownChange[] =>
   changes.map(({ before, after, ...place }) => ({ ...place, before: before?.text, after: after?.text }));
 
-/** Stand for values that the server has omitted because of their length. */
+/** Placeholders for values that the server omitted because of their length. */
 const [long, otherLong] = ['(a long value)', '(another long value)'];
 
 /**
- * The same for the first changes of a version. The whole value of a config that came or went says less than its key, so
- * it is left out.
+ * Converts a version's change preview. The full content of a created or deleted config is omitted, because its key says
+ * enough.
  */
 export const toFirstChanges = (changes: readonly Shapes['ShownChangeDto'][]): readonly ShownChange[] =>
   changes
@@ -36,27 +36,27 @@ export const toFirstChanges = (changes: readonly Shapes['ShownChangeDto'][]): re
       ...(kind !== 'removed' && { after: after?.text ?? (kind === 'changed' && !before ? otherLong : long) }),
     }));
 
-/** The schema that a config is checked against. */
+/** The schema that a config is validated against. */
 export interface SchemaThere {
   readonly id: string | null;
-  /** Null if the schema has been deleted since. */
+  /** Null if the schema has since been deleted. */
   readonly name: string | null;
   readonly version: number;
 }
 
 interface ChangeListProps {
   readonly changes: readonly ShownChange[];
-  /** The schemas before and after the change. If they differ, that is shown first. */
+  /** The schemas before and after. If they differ, that is listed first. */
   readonly schemas?: readonly [before: SchemaThere | null, after: SchemaThere | null] | undefined;
 }
 
 const atFirst = 8;
 const longest = 200;
 
-/** `/pool/max` reads `pool › max`. */
+/** Formats `/pool/max` as `pool › max`. */
 export const placeOf = (pointer: string): string => placeWithEntries({ pointer });
 
-/** `/rules/16/share` reads `rules › entry 17 › share`: forms count the entries of lists from 1. */
+/** Formats `/rules/16/share` as `rules › entry 17 › share`, because forms number list entries from 1. */
 export const placeWithEntries = ({ pointer, positions = [] }: ShownPlace): string =>
   pointer
     .split('/')
@@ -66,7 +66,7 @@ export const placeWithEntries = ({ pointer, positions = [] }: ShownPlace): strin
 
 type Side = string | undefined;
 
-/** Shortens two values around their difference. A missing side stays undefined. */
+/** Truncates two values around their difference. A missing side stays undefined. */
 export const shortenSides = (left: Side, right: Side, maxLength: number): readonly [Side, Side] =>
   left === undefined || right === undefined
     ? [left && truncate(left, maxLength), right && truncate(right, maxLength)]
@@ -89,7 +89,7 @@ const Schema = ({ name, version }: SchemaThere) => (
   </>
 );
 
-/** Such as `schema: web service (version 1) → gateway (version 4)`. */
+/** For example, `schema: web service (version 1) → gateway (version 4)`. */
 export const SchemaChange = ({ before, after }: { before: SchemaThere; after: SchemaThere }) => (
   <>
     schema:{' '}
@@ -135,7 +135,7 @@ function ChangeLine({ pointer, positions, before, after }: ShownChange) {
   );
 }
 
-/** Lists changes in words: what is new, what was removed, and what was replaced. */
+/** Lists the added, removed and changed values. */
 export function ChangeList({ changes, schemas: [before, after] = [null, null] }: ChangeListProps) {
   const [isWhole, setIsWhole] = useState(changes.length <= atFirst + 2);
   return (

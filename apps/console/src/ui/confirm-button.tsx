@@ -6,14 +6,14 @@ import { useLayoutEffect, useRef } from 'react';
 import { Question } from './question';
 
 interface ConfirmButtonProps extends ButtonProps {
-  /** The action, as shown on the button and in the question. */
+  /** The action, as shown on the button and in the dialog. */
   readonly label: string;
-  /** What the action applies to. Screen readers may read out the button without its row. */
+  /** What the action applies to. Screen readers may announce the button without its row. */
   readonly of?: string;
   readonly question: ReactNode;
-  /** False while the question is not complete, or cannot be: then nobody can confirm it. */
+  /** False while the dialog's content is loading or failed to load, which disables confirming. */
   readonly isReady?: boolean;
-  /** Called when the question opens and closes. */
+  /** Called when the dialog opens or closes. */
   readonly onAsk?: (isAsking: boolean) => void;
   readonly onConfirm: () => void;
 }
@@ -22,8 +22,8 @@ interface ConfirmButtonProps extends ButtonProps {
 export function ConfirmButton({ label, of, question, isReady = true, onAsk, onConfirm, ...props }: ConfirmButtonProps) {
   const [isAsking, asking] = useDisclosure(false, { onOpen: () => onAsk?.(true), onClose: () => onAsk?.(false) });
   const button = useRef<HTMLButtonElement>(null);
-  // The button often disappears together with the item that it removes. Keyboard users then continue in the list, and
-  // not at the top of the page.
+  // The button often disappears with the item it removes. Move the focus to the content, so that keyboard users do not
+  // restart at the top of the page.
   useLayoutEffect(
     () => () => {
       if (document.activeElement === button.current) document.getElementById('content')?.focus({ preventScroll: true });

@@ -1,7 +1,7 @@
 import { ActionIcon, CopyButton, Group, Tooltip } from '@mantine/core';
 import { Icon } from './icons';
 
-/** A key or a command, with a button to copy it. */
+/** A key or command with a copy button. */
 export const CopiedText = ({ label, text }: { label: string; text: string }) => (
   <Group gap="xs" wrap="nowrap" align="flex-start" className="copied">
     <pre tabIndex={0} aria-label={label}>

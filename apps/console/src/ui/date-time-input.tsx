@@ -11,14 +11,16 @@ interface DateTimeInputProps extends Omit<TextInputProps, 'value' | 'onChange'> 
   readonly value: string;
   readonly onChange: (value: string) => void;
   readonly isClearable?: boolean;
-  /** The timestamp that the value was formatted from. If the clocks repeat that time, it tells which one is meant. */
+  /**
+   * The timestamp that the value was formatted from. It disambiguates a time that occurs twice when the clocks go back.
+   */
   readonly instant?: string | null | undefined;
 }
 
 /** A date and time field that distinguishes half-filled from empty, and explains skipped and repeated times. */
 export function DateTimeInput({ value, onChange, isClearable = true, instant, ...props }: DateTimeInputProps) {
   const input = useRef<HTMLInputElement>(null);
-  // React takes a half-filled field for empty, so it would not clear it.
+  // React treats a half-filled field as empty, so it would not clear it.
   useEffect(() => {
     if (value === '' && input.current?.validity.badInput) input.current.value = '';
   }, [value]);

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import type { IconName } from './icons';
 import { Icon } from './icons';
 
-/** Shown instead of an empty list. Says what belongs there and what to do next. */
+/** An empty state: explains what belongs in a list and what to do next. */
 export const Empty = ({ icon, title, children }: { icon: IconName; title: string; children?: ReactNode }) => (
   <Stack align="center" gap="xs" py={56} px="md" ta="center">
     <Icon name={icon} size={40} opacity={0.6} />

@@ -10,7 +10,7 @@ const known: readonly (readonly [RegExp, string])[] = [
 ];
 const others = ['grape', 'cyan', 'pink', 'lime', 'violet'];
 
-/** An environment has the same colour everywhere, because it depends only on the name: production is always red. */
+/** The colour depends only on the name, so it is the same everywhere: production is always red. */
 export function colourOf({ environment }: Pick<Project, 'environment'>): string {
   if (!environment) return 'indigo';
   const [, colour] = known.find(([pattern]) => pattern.test(environment)) ?? [];
@@ -18,19 +18,19 @@ export function colourOf({ environment }: Pick<Project, 'environment'>): string 
   return colour ?? others[sum % others.length] ?? 'grape';
 }
 
-/** The colours in the order of the way that a change takes. Other names say nothing about it. */
+/** The stage colours in promotion order. Other colours imply no stage. */
 const way = ['indigo', 'teal', 'orange', 'red'];
 
-/** How near an environment is to production. `NaN` if its name does not say. */
+/** How close an environment is to production, or `NaN` if its name does not say. */
 export const stageOf = (project: Pick<Project, 'environment'>): number =>
   way.includes(colourOf(project)) ? way.indexOf(colourOf(project)) : NaN;
 
 export const isProduction = (project: Pick<Project, 'environment'>): boolean => colourOf(project) === 'red';
 
-/** The project itself is the base: environments take their configs from it. */
+/** The environment's name, or `base` for the base project. */
 export const environmentOf = ({ environment }: Pick<Project, 'environment'>): string => environment ?? 'base';
 
-/** Shows the name of an environment in its colour, so that nobody changes the wrong one. */
+/** Shows an environment's name in its colour, so that users do not change the wrong one. */
 export const EnvironmentBadge = ({ project }: { project: Pick<Project, 'environment'> }) => (
   <span className="environment" data-colour={colourOf(project)} title={environmentOf(project)}>
     <Written>{environmentOf(project)}</Written>

@@ -12,8 +12,8 @@ interface FilterProps {
 const settleMs = 250;
 
 /**
- * Reports the text once the user stops typing. If it reported every key, an earlier value could come back late and
- * replace newer text.
+ * A debounced filter input. Without debouncing, an earlier value could come back late through the URL and overwrite
+ * newer text.
  */
 export function Filter({ label, placeholder, value, onChange }: FilterProps) {
   const [text, setText] = useState(value);

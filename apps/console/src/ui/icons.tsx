@@ -1,6 +1,9 @@
 import type { SVGProps } from 'react';
 
-/** Outlines on a grid of 24. Screen readers skip them, because a text or the name of the button says the same. */
+/**
+ * Outline icons on a 24-pixel grid. Hidden from screen readers, because adjacent text or the button's name says the
+ * same.
+ */
 const paths = {
   activity: 'M3 12h4l3-8 4 16 3-8h4',
   add: 'M12 5v14M5 12h14',

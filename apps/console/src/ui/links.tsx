@@ -16,7 +16,7 @@ interface EntryProps {
   readonly children?: ReactNode;
 }
 
-/** An entry of the navigation. */
+/** A navigation link. */
 export const EntryLink = createLink(({ icon, children, className = '', ...props }: AnAnchor<EntryProps>) => (
   <a {...props} className={`entry ${className}`}>
     <Icon name={icon} />

@@ -35,5 +35,5 @@ export function fieldError(value: string): string | undefined {
   const wallMs = wallClockIn(value);
   if (wallMs === undefined) return 'Enter a complete, valid date and time';
   const nearest = toField(new Date(nearestInstant(wallMs, localOffsetAt)).toISOString());
-  return `On that day clocks go forward, and there is no ${value.slice(11)}: choose ${nearest.slice(11)}`;
+  return `${value.slice(11)} does not exist on that day because the clocks go forward. Use ${nearest.slice(11)} instead.`;
 }

@@ -3,7 +3,7 @@ import { localOffsetAt } from './local-time';
 
 const exactly = { dateStyle: 'medium', timeStyle: 'short' } as const;
 
-/** Adds the offset to a time that the clocks repeat. */
+/** Formats a time in a zone, adding the UTC offset if that time occurs twice. */
 function inZone(time: string, timeZone?: string): string {
   const epochMs = Date.parse(time);
   const text = new Intl.DateTimeFormat(undefined, { ...exactly, ...(timeZone && { timeZone }) }).format(epochMs);
@@ -13,7 +13,7 @@ function inZone(time: string, timeZone?: string): string {
 
 export const ownTimeZone = (): string => new Intl.DateTimeFormat().resolvedOptions().timeZone;
 
-/** The time where the author is, unless the clocks of the reader show the same. */
+/** The time in the author's zone, or undefined if it is the same as local time. */
 export function timeThere(time: string, timeZone: string | null): string | undefined {
   if (timeZone === null) return undefined;
   const there = inZone(time, timeZone);
@@ -22,11 +22,11 @@ export function timeThere(time: string, timeZone: string | null): string | undef
 
 interface MomentProps {
   readonly time: string;
-  /** In which its author meant it. */
+  /** The author's time zone. */
   readonly timeZone: string | null;
 }
 
-/** A time that was chosen, by the reader's clock. */
+/** A user-chosen time, shown in local time and in the author's zone. */
 export function Moment({ time, timeZone }: MomentProps) {
   const there = timeThere(time, timeZone);
   return (
@@ -37,6 +37,6 @@ export function Moment({ time, timeZone }: MomentProps) {
   );
 }
 
-/** Shows the times in a text of the node by the reader's clock. Not for what people wrote. */
+/** Converts the timestamps in a node's message to local time. Not for user-written text. */
 export const withOwnTimes = (text: string): string =>
   text.replaceAll(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, (time) => inZone(time));

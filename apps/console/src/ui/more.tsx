@@ -9,12 +9,12 @@ interface MoreProps {
   readonly fetchNextPage: () => unknown;
 }
 
-/** Below a list, loads the next page when the end comes into view. Keyboard users can press its button. */
+/** Loads the next page when the end of a list scrolls into view. Keyboard users can press its button. */
 export function More({ hasNextPage, isFetchingNextPage, isFetchNextPageError, fetchNextPage }: MoreProps) {
   const { ref, entry } = useIntersection({ rootMargin: '400px' });
   const isInSight = entry?.isIntersecting ?? false;
   useEffect(() => {
-    // After a failure, only the button tries again.
+    // After a failure, only the button retries.
     if (isInSight && hasNextPage && !isFetchingNextPage && !isFetchNextPageError) void fetchNextPage();
   }, [isInSight, hasNextPage, isFetchingNextPage, isFetchNextPageError, fetchNextPage]);
   if (!hasNextPage) return null;

@@ -6,11 +6,11 @@ interface NoteInputProps {
   readonly isFirst?: boolean;
 }
 
-/** The reason for a change, for those who read the history later. */
+/** The reason for a change, which is recorded in the history. */
 export const NoteInput = ({ value, onChange, isFirst = false }: NoteInputProps) => (
   <TextInput
-    label="Why?"
-    description="Optional. It is shown in the history."
+    label="Reason"
+    description="Optional. Shown in the history."
     maxLength={500}
     data-autofocus={isFirst || undefined}
     value={value}

@@ -5,7 +5,7 @@ import { messageOf } from '../api/problem';
 import { Subject, useSubject } from '../api/subject';
 
 interface Action {
-  /** Names what it undoes, because several messages may be visible at once. */
+  /** Names what it undoes, because several notifications may be visible at once. */
   readonly label: string;
   readonly run: () => void;
 }
@@ -15,7 +15,7 @@ interface Notice {
   readonly isTrouble: boolean;
   readonly message: ReactNode;
   readonly action?: Action | undefined;
-  /** Without this, the message stays until somebody closes it. */
+  /** If absent, the notification stays until it is dismissed. */
   readonly staysMs?: number;
 }
 
@@ -28,8 +28,8 @@ const showNotice = (notice: Omit<Notice, 'id'>): void =>
 const close = (id: number): void => notices.set(notices.get().filter((notice) => notice.id !== id));
 
 /**
- * Reports a success. A message with an action stays until it is closed, because nobody can say when the action is no
- * longer needed.
+ * Shows a success notification. One with an action stays until dismissed, because there is no telling how long the
+ * action is needed.
  */
 export const tellDone = (message: ReactNode, action?: Action, staysMs = 5_000): void =>
   showNotice({ isTrouble: false, message, action, ...(!action && { staysMs }) });
@@ -37,7 +37,7 @@ export const tellDone = (message: ReactNode, action?: Action, staysMs = 5_000): 
 export const tellTrouble = (error: unknown, action?: Action): void =>
   showNotice({ isTrouble: true, message: messageOf(error), action, ...(!action && { staysMs: 12_000 }) });
 
-/** Messages in a corner of the page. */
+/** The notifications in the corner of the page. */
 export const Notices = () => (
   <div className="notices" aria-live="polite">
     {useSubject(notices).map((notice) => (
@@ -46,7 +46,7 @@ export const Notices = () => (
   </div>
 );
 
-/** Stays while the mouse or the focus is on it. */
+/** Does not time out while hovered or focused. */
 function OneNotice({ id, isTrouble, message, action, staysMs }: Notice) {
   const [isHeld, setIsHeld] = useState(false);
   useEffect(() => {
@@ -78,7 +78,7 @@ function OneNotice({ id, isTrouble, message, action, staysMs }: Notice) {
           {action.label}
         </Button>
       )}
-      <CloseButton aria-label="Close message" onClick={() => close(id)} />
+      <CloseButton aria-label="Dismiss" onClick={() => close(id)} />
     </div>
   );
 }

@@ -16,8 +16,8 @@ afterEach(() => {
   login.provider.set(undefined);
 });
 
-describe('people who did something', () => {
-  it("have the names of the company's account, which are asked for together, otherwise addresses", async () => {
+describe('Person', () => {
+  it('shows SSO display names, fetched in one batch, and falls back to email addresses', async () => {
     login.provider.set({ name: 'Example', passwords: 'administrators' });
     answer({ 'GET /v1/people?ids=grace%2Calan': { items: [{ id: 'grace', name: 'Grace Hopper' }] } });
     const page = draw(people);
@@ -26,7 +26,7 @@ describe('people who did something', () => {
     expect(fetch).toHaveBeenCalledTimes(1);
   });
 
-  it('have addresses where everybody uses a password, and nobody asks for more', () => {
+  it('shows email addresses and makes no request if SSO is not configured', () => {
     answer({});
     expect(shown(draw(people))).toBe('grace@example.com alan you');
     expect(fetch).not.toHaveBeenCalled();

@@ -4,7 +4,7 @@ import { accountName } from '../api/people';
 import { useSubject } from '../api/subject';
 import { Written } from './written-text';
 
-/** An e-mail address or a name. Where the place is narrow, an address breaks before its domain and not within a word. */
+/** An email address or a name. In a narrow space, an address wraps before its domain rather than mid-word. */
 export function Address({ text }: { text: string }) {
   const [name, ...domain] = text.split(/(?=@)/);
   return (
@@ -18,21 +18,21 @@ export function Address({ text }: { text: string }) {
 
 interface PersonProps {
   readonly id: string | null;
-  /** The e-mail address, or the part of it that the current user may see. Null if this user was deleted. */
+  /** The email address, or the part of it that the current user may see. Null if the user was deleted. */
   readonly name: string | null;
 }
 
 /**
- * Who did something: by name where it comes from the company's account, otherwise by address. The names that users give
- * themselves could be those of others.
+ * Shows a user by their name from the identity provider, otherwise by email address. Self-chosen names are not used,
+ * because they could impersonate someone else.
  */
 export function Person({ id, name }: PersonProps) {
   const state = useSubject(login.state);
-  const isSelf = state.is === 'in' && state.user.id === id;
+  const isSelf = state.is === 'signedIn' && state.user.id === id;
   const hasAccounts = useSubject(login.provider) !== undefined;
   const isAsked = hasAccounts && id !== null && name !== null && !isSelf;
   const { data: fullName } = useQuery({ ...accountName(id ?? ''), enabled: isAsked });
-  if (id === null) return 'the node';
+  if (id === null) return 'system';
   if (isSelf) return 'you';
   if (name === null) return <span title={id}>a deleted user</span>;
   if (!fullName) return <Address text={name} />;
@@ -43,7 +43,7 @@ export function Person({ id, name }: PersonProps) {
   );
 }
 
-/** What the company's account calls these users, for places that take only texts. */
+/** Looks up SSO display names, for components that accept only strings. */
 export function useNames(userIds: readonly string[]): (userId: string) => string | undefined {
   const hasAccounts = useSubject(login.provider) !== undefined;
   const names = useQueries({

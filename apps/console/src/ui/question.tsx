@@ -6,14 +6,14 @@ interface QuestionProps {
   readonly onClose: () => void;
   /** The action, as shown in the title and on the button. */
   readonly label: string;
-  /** What it is done to. */
+  /** What the action applies to. */
   readonly of?: string | undefined;
   readonly isReady?: boolean;
   readonly onConfirm: () => void;
   readonly children: ReactNode;
 }
 
-/** Asks for confirmation of an action that is hard to undo. */
+/** Asks the user to confirm an action that is hard to undo. */
 export const Question = ({ isOpen, onClose, label, of, isReady = true, onConfirm, children }: QuestionProps) => (
   <Modal opened={isOpen} onClose={onClose} title={`${[label, of].filter(Boolean).join(' ')}?`}>
     <Stack>

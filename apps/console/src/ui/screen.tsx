@@ -9,9 +9,9 @@ import { Written } from './written-text';
 
 interface ScreenProps {
   readonly title: string;
-  /** Whether a user wrote the title. Then it is shown as `Written`, because it may be in any script. */
+  /** Whether the title is user-provided. If so, it is wrapped in `UserText`, because it may be in any script. */
   readonly isWritten?: boolean;
-  /** A link to the list that this is one of. */
+  /** A link back to the parent list. */
   readonly back?: ReactNode;
   readonly about?: ReactNode;
   readonly actions?: ReactNode;
@@ -21,13 +21,13 @@ interface ScreenProps {
 export function Screen({ title, isWritten = false, back, about, actions, children }: ScreenProps) {
   const { projectId } = useParams({ strict: false });
   const family = useFamily(projectId);
-  // Tabs of staging and production must not look alike.
+  // Browser tabs for staging and production must not look alike.
   const place = family && [family.isDivided && environmentOf(family.here), (family.parent ?? family.here).name];
   useDocumentTitle([title, ...(place ?? []), 'Config Guardian'].filter(Boolean).join(' · '));
   return (
     <Stack gap="md" className="screen">
       <Group justify="space-between" align="flex-start" gap="sm">
-        <Stack gap={2} className="grows">
+        <Stack gap={2} className="grow">
           {back && (
             <div className="back">
               <Icon name="back" size={14} />

@@ -1,8 +1,8 @@
 import { useRef } from 'react';
 
 /**
- * Keeps what stands above a row of buttons from getting lower while the pointer is on them. Otherwise a message that goes
- * after the last key would move a button away from under the mouse, and its click would be lost.
+ * Keeps the content above a row of buttons from shrinking while the pointer is over them. Otherwise a message that
+ * disappears after the last keystroke would move a button out from under the mouse, and the click would be lost.
  */
 export function useSteadyHeight() {
   const above = useRef<HTMLDivElement>(null);

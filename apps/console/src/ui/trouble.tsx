@@ -3,14 +3,13 @@ import { messageOf, Problem } from '../api/problem';
 import { placeOf } from './change-list';
 import { Icon } from './icons';
 
-/** Labels for fields that have another name in requests than on the page. */
+/** Labels for request fields that have a different name on the page. */
 const labels: Readonly<Record<string, string>> = {
-  ...{ url: 'Address', email: 'E-mail', currentPassword: 'Current password', actorId: 'This', configKey: 'This' },
+  ...{ url: 'Payload URL', email: 'Email', currentPassword: 'Current password', actorId: 'This', configKey: 'This' },
 };
 
 /**
- * Converts a pointer into the request to words of the page: `/url` to the field “Address”, and `/content/pool/max` to
- * `pool › max`.
+ * Converts a request pointer to the page's wording: `/url` to “Payload URL”, and `/content/pool/max` to `pool › max`.
  */
 function fieldOf(pointer: string): string {
   const [, name = '', ...inner] = pointer.split('/');
@@ -18,11 +17,11 @@ function fieldOf(pointer: string): string {
   return labels[name] ?? name.charAt(0).toUpperCase() + name.slice(1);
 }
 
-/** Shows an error in the words of the node, and a button to try again if that is possible. */
+/** Shows the node's error message, with a retry button if `onRetry` is set. */
 export function Trouble({ error, onRetry, title }: { error: unknown; onRetry?: () => void; title?: string }) {
   const document = error instanceof Problem ? error.document : undefined;
   const lines = (document?.errors ?? []).slice(0, 5).map(({ pointer, parameter, header, message }) => {
-    // Leaves out the position in a list that the user does not see.
+    // Omit the index in a list that the user never sees.
     const place = pointer?.replace(/^\/items\/\d+$/, '') ?? (parameter && `/${parameter}`);
     return [place ? fieldOf(place) : header, message].filter(Boolean).join(' ');
   });

@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react';
 
 /**
- * For a button that depends on a check of what was typed last. A click before its end is not lost: `go` is called when the
- * check is done, and decides by its result.
+ * For a button that depends on validating the latest edit. A click during validation is not lost: `action` runs once
+ * validation finishes, and can check its result.
  */
 export function useDecision(isChecked: boolean, go: () => void) {
   const [isDecided, setIsDecided] = useState(false);
@@ -15,8 +15,8 @@ export function useDecision(isChecked: boolean, go: () => void) {
 }
 
 /**
- * The attributes of such a button. While a check is under way, its last result may be outdated: the button looks as it
- * did, but takes a click.
+ * The attributes for such a button. While validation is running, its last result may be stale, so the button keeps its
+ * look but accepts clicks.
  */
 export const disabledAttributes = (isHindered: boolean, isChecked: boolean) => ({
   disabled: isHindered && isChecked,

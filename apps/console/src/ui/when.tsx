@@ -17,11 +17,11 @@ export function ago(time: string, now = Date.now()): string {
   const seconds = (Date.parse(time) - now) / 1000;
   for (const [unit, length] of units)
     if (Math.abs(seconds) >= length) return relative.format(Math.round(seconds / length), unit);
-  // The clock of the node may be a few seconds ahead.
+  // The node's clock may be a few seconds ahead.
   return seconds > 5 ? 'in a moment' : 'just now';
 }
 
-/** For times in the future, which are never “just now”, even when they are due. */
+/** For future times, which are never “just now”, even when they are due. */
 export const timeUntil = (time: string, now = Date.now()): string =>
   Date.parse(time) - now < 60_000 ? 'in a moment' : ago(time, now);
 
@@ -29,7 +29,7 @@ const everyMs = 30_000;
 const shown = new Set<() => void>();
 let timer: ReturnType<typeof setInterval> | undefined;
 
-/** All times on the page share one timer, because a long list has thousands of them. */
+/** All relative times on the page share one timer, because a long list has thousands of them. */
 function follow(update: () => void): () => void {
   shown.add(update);
   timer ??= setInterval(() => shown.forEach((each) => each()), everyMs);
@@ -41,7 +41,7 @@ function follow(update: () => void): () => void {
   };
 }
 
-/** Shows how long ago something was, with the exact time as a tooltip. */
+/** Shows a relative time, with the exact time as a tooltip. */
 export function When({ time, isToCome = false }: { time: string; isToCome?: boolean }) {
   const text = useSyncExternalStore(follow, () => (isToCome ? timeUntil(time) : ago(time)));
   return (
@@ -51,7 +51,7 @@ export function When({ time, isToCome = false }: { time: string; isToCome?: bool
   );
 }
 
-/** Shows the exact time, for lists in which people look for a certain moment. Leaves out the current year. */
+/** Shows the exact time, for lists in which users look for a specific time. Omits the current year. */
 export function ClockTime({ time }: { time: string }) {
   const moment = new Date(time);
   const isThisYear = moment.getFullYear() === new Date().getFullYear();

@@ -2,9 +2,9 @@ import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { Written } from './written-text';
 
-describe('what people wrote', () => {
-  it('has a mark where an unseen character turns it around', () => {
+describe('UserText', () => {
+  it('makes bidirectional control characters visible', () => {
     const name = createElement(Written, null, 'invoice \u202egnp.exe');
-    expect(renderToStaticMarkup(name)).toBe('<bdi class="written">invoice ⟨U+202E⟩gnp.exe</bdi>');
+    expect(renderToStaticMarkup(name)).toBe('<bdi class="user-text">invoice ⟨U+202E⟩gnp.exe</bdi>');
   });
 });

@@ -5,22 +5,22 @@ import type { JsonValue } from '../json/json-value';
 
 export interface DiffLimits {
   readonly maxChanges: number;
-  /** The size of the patch and the list of changes together, as JSON. */
+  /** The combined JSON size of the patch and the change list. */
   readonly maxBytes: number;
 }
 
-/** The path of a value in the old and the new document. Its pointers are built only for changes that are reported. */
+/** A value's path in the old and the new document. Pointers are built only for the changes that are reported. */
 export interface Place {
   readonly parent: Place | null;
   readonly old: string;
   readonly now: string;
-  /** Whether this is a position in a list, and not the name of a member. */
+  /** Whether this segment is an array index rather than a field name. */
   readonly isPosition: boolean;
-  /** The size of both pointers as JSON. */
+  /** The JSON size of both pointers. */
   readonly bytes: number;
 }
 
-/** How a value changed: as a whole, or through differences within it. */
+/** A changed value: either replaced as a whole, or described by nested differences. */
 export interface Difference {
   readonly kind: Change['kind'];
   readonly place: Place | null;
@@ -41,7 +41,7 @@ const bytesOfFrame = 90;
 /** `"positions":[1],` */
 const bytesOfPosition = 16;
 
-/** Counts the size of the differences before writing any, and reports fewer, larger ones if they are too many. */
+/** Measures the differences before writing any, and reports fewer, coarser ones if they exceed the limits. */
 export class DiffPlan {
   constructor(
     private readonly limits: DiffLimits,
@@ -65,8 +65,8 @@ export class DiffPlan {
   }
 
   /**
-   * Reports the differences within a value. Beyond the limits, the largest values within it are reported as a whole,
-   * one after the other; finally the value itself.
+   * Reports the differences inside a value. While they exceed the limits, the children with the most changes are
+   * collapsed into single replacements, and finally the value itself.
    */
   within(place: Place | null, before: JsonValue, after: JsonValue, found: readonly Difference[]): Difference {
     let [changes, bytes] = [0, 0];

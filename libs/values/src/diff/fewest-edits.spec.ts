@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { keepByFewestEdits } from './fewest-edits';
 
-/** By the table that everybody knows. */
+/** The textbook dynamic programming solution. */
 function longestCommon(before: readonly number[], after: readonly number[]): number {
   let row = after.map(() => 0).concat(0);
   for (const item of before) {
@@ -14,10 +14,10 @@ function longestCommon(before: readonly number[], after: readonly number[]): num
   return Math.max(...row);
 }
 
-describe('keepByFewestEdits', () => {
+describe('myersDiff', () => {
   const sequences = fc.array(fc.nat(5), { maxLength: 25 });
 
-  it('keeps as many items as can be kept, in their order', () => {
+  it('finds a longest common subsequence', () => {
     const property = fc.property(sequences, sequences, (before, after) => {
       const { pairs = [] } = keepByFewestEdits(before, after, 100_000);
       expect(pairs).toHaveLength(longestCommon(before, after));
@@ -31,7 +31,7 @@ describe('keepByFewestEdits', () => {
     fc.assert(property, { numRuns: 2000 });
   });
 
-  it('gives up before it has done more work than it may', () => {
+  it('gives up before exceeding its work limit', () => {
     const property = fc.property(sequences, sequences, fc.nat(60), (before, after, mostWork) => {
       expect(keepByFewestEdits(before, after, mostWork).work).toBeLessThanOrEqual(mostWork);
     });

@@ -1,26 +1,26 @@
-/** A position in each sequence. */
+/** An index into each sequence. */
 export interface Places {
   readonly old: number;
   readonly now: number;
 }
 
 export interface KeptItems {
-  /** The pairs of equal items that stay, or undefined if there are too many edits. */
+  /** The pairs of matching items, or undefined if there are too many edits. */
   readonly pairs: readonly Places[] | undefined;
   readonly work: number;
 }
 
 const unreachable = -1;
-/** Equal items are passed over much faster than a path is continued. */
+/** Skipping equal items is much cheaper than extending a path. */
 const equalItemsPerStep = 16;
 
 /**
- * Finds what stays with the fewest removals and additions (Myers 1986, "An O(ND) Difference Algorithm"). However long the
- * sequences are, this is quick while they differ little. `mostWork` limits the time, and the memory too.
+ * Finds the items that remain under the shortest edit script (Myers 1986, "An O(ND) Difference Algorithm"). It is fast
+ * for similar sequences of any length. `maxWork` bounds both time and memory.
  */
 export function keepByFewestEdits(before: readonly number[], after: readonly number[], mostWork: number): KeptItems {
   const [removed, added] = [before.length, after.length];
-  /** For each number of edits, how far into `before` they lead on each diagonal: places that differ by the same. */
+  /** For each edit count, the furthest index into `before` reached on each diagonal (old index minus new index). */
   const rows: Int32Array[] = [];
   let work = 0;
   for (let edits = 0; work + edits < mostWork; edits++) {
@@ -40,7 +40,7 @@ export function keepByFewestEdits(before: readonly number[], after: readonly num
   return { pairs: undefined, work };
 }
 
-/** Where the furthest path with one edit less enters this diagonal: by removing an item, or by adding one. */
+/** Where the furthest path with one edit fewer enters this diagonal, through either a removal or an addition. */
 function cameFrom(
   row: Int32Array | undefined,
   step: number,

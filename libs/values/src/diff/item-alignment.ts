@@ -5,15 +5,15 @@ export type AlignmentStep = 'keep' | 'change' | 'remove' | 'add';
 
 export interface Alignment {
   readonly steps: readonly AlignmentStep[];
-  /** The number of table cells that were computed, or as much work of another kind. */
+  /** The number of table cells computed, or an equivalent amount of other work. */
   readonly work: number;
 }
 
 /**
- * How to get from one sequence to another. Equal ends are set aside. The middle is aligned by a longest common
- * subsequence if its table fits the budget, or if few items differ. Otherwise it is first cut at items that both sides
- * have exactly once (patience diff), which takes nearly linear time; pieces that still do not fit are compared place by
- * place. Items removed and added at the same place count as changed.
+ * Computes the steps that turn one sequence into another. The common prefix and suffix are skipped. The middle is
+ * aligned by longest common subsequence if the table fits the budget, or if few items differ. Otherwise it is split at
+ * items that occur exactly once on each side (patience diff), in nearly linear time, and pieces that still do not fit
+ * are compared index by index. A removal and an addition at the same position count as a change.
  */
 export function alignItems(before: readonly number[], after: readonly number[], budget: number): Alignment {
   const writer = new AlignmentWriter(before, after, budget);
@@ -63,7 +63,7 @@ class AlignmentWriter {
     this.align(at, to, false);
   }
 
-  /** Gives whether few enough items differ. Leaves as much of the budget as it takes. */
+  /** Returns false if too many items differ. Uses at most half of the remaining budget. */
   #alignByFewestEdits(from: Places, to: Places): boolean {
     const [before, after] = [this.before.slice(from.old, to.old), this.after.slice(from.now, to.now)];
     const { pairs, work } = keepByFewestEdits(before, after, Math.floor((this.budget - this.work) / 2));
@@ -78,7 +78,7 @@ class AlignmentWriter {
     return true;
   }
 
-  /** The longest common sequence of items that occur exactly once on each side. */
+  /** The longest common subsequence of the items that occur exactly once on each side. */
   #anchors(from: Places, to: Places): readonly Places[] {
     const once = placesOfUnique(this.before, from.old, to.old);
     const pairs: Places[] = [];
@@ -92,7 +92,7 @@ class AlignmentWriter {
   #alignBySubsequence(from: Places, to: Places): void {
     const { before, after } = this;
     const width = to.now - from.now + 1;
-    // lengths[i * width + j]: of the longest common subsequence of before[from.old + i..] and after[from.now + j..]
+    // lengths[i * width + j] is the LCS length of before[from.old + i..] and after[from.now + j..].
     const lengths = new Uint32Array((to.old - from.old + 1) * width);
     const at = (old: number, now: number): number => lengths[(old - from.old) * width + now - from.now] ?? 0;
     for (let old = to.old - 1; old >= from.old; old--) {
@@ -136,8 +136,8 @@ function placesOfUnique(items: readonly number[], start: number, end: number): R
 }
 
 /**
- * The longest subsequence in which `old` rises too (patience sorting): each pair goes on the leftmost pile whose top is
- * not smaller.
+ * The longest subsequence in which `old` also increases (patience sorting): each pair goes on the leftmost pile whose
+ * top is not smaller.
  */
 function longestRising(pairs: readonly Places[]): readonly Places[] {
   const tops: number[] = [];

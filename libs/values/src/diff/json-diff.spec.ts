@@ -31,7 +31,7 @@ function jsonWith(names: fc.Arbitrary<string>): fc.Arbitrary<JsonValue> {
 }
 
 describe('diffJson', () => {
-  it('gives a patch that turns the one document into the other, whatever the members are called', () => {
+  it('returns a patch that turns one document into the other, for any field names', () => {
     const documents = jsonWith(fc.constantFrom('a', 'b', ...oddNames));
     fc.assert(
       fc.property(documents, documents, (from, to) => {
@@ -42,7 +42,7 @@ describe('diffJson', () => {
     );
   });
 
-  it('gives a patch that another implementation applies to the same effect', () => {
+  it('returns a patch that another implementation applies with the same result', () => {
     const documents = jsonWith(fc.constantFrom('a', 'b', 'a/b', '~', '0', ''));
     fc.assert(
       fc.property(documents, documents, (from, to) => {
@@ -55,7 +55,7 @@ describe('diffJson', () => {
     );
   });
 
-  it('names each change where it is, with the values before and after', () => {
+  it('reports each change at its pointer, with the old and new values', () => {
     const documents = jsonWith(fc.constantFrom('a', 'b', ...oddNames));
     fc.assert(
       fc.property(documents, documents, (from, to) => {
@@ -70,24 +70,24 @@ describe('diffJson', () => {
     );
   });
 
-  it('says nothing of documents that differ in the order of members only', () => {
+  it('reports no changes if only the field order differs', () => {
     expect(diffJson({ a: 1, b: [{ c: 1, d: 2 }] }, { b: [{ d: 2, c: 1 }], a: 1 })).toEqual({ patch: [], changes: [] });
   });
 
-  it('tells an insertion into an array as one', () => {
+  it('reports an array insertion as one change', () => {
     expect(diffJson({ hosts: ['a', 'b', 'c'] }, { hosts: ['a', 'x', 'b', 'c'] })).toEqual({
       patch: [{ op: 'add', path: '/hosts/1', value: 'x' }],
       changes: [{ pointer: '/hosts/1', positions: [1], kind: 'added', after: 'x' }],
     });
   });
 
-  it('goes into an item that changed', () => {
+  it('descends into a changed item', () => {
     expect(diffJson([{ name: 'a', port: 1 }, 7], [{ name: 'a', port: 2 }, 7]).changes).toEqual([
       { pointer: '/0/port', positions: [0], kind: 'changed', before: 1, after: 2 },
     ]);
   });
 
-  it('tells numbers as they were written, also next to ones that JavaScript takes for the same', () => {
+  it('compares numbers as written, even if JavaScript considers them equal', () => {
     const [from, to] = ['{"a":1.0,"b":[9007199254740993]}', '{"a":1.00,"b":[9007199254740992]}'].map(parseStored);
     const { patch, changes } = diffJson(from ?? null, to ?? null);
     expect(jsonText(changes)).toBe(
@@ -100,11 +100,11 @@ describe('diffJson', () => {
     expect(diffJson(from ?? null, parseStored('{"b":[9007199254740993],"a":1.0}')).changes).toEqual([]);
   });
 
-  it('replaces a whole document of another kind', () => {
+  it('replaces the whole document if its type changed', () => {
     expect(diffJson([1], { a: 1 }).patch).toEqual([{ op: 'replace', path: '', value: { a: 1 } }]);
   });
 
-  it('tells what was moved, put in and taken out of long arrays', () => {
+  it('reports changes, insertions and removals in long arrays', () => {
     const from: JsonValue[] = Array.from({ length: 20_000 }, (_, id) => ({ id, port: 1 }));
     const to = [
       ...from.slice(0, 10),
@@ -124,15 +124,15 @@ describe('diffJson', () => {
     ]);
   });
 
-  it('spends its budget once, however many arrays there are', () => {
+  it('shares one work budget across all arrays', () => {
     const rows = (offset: number): JsonValue =>
       Array.from({ length: 200 }, (_, row) => [row, ...Array.from({ length: 500 }, (_, index) => index * 2 + offset)]);
     const { patch } = diffJson(rows(0), rows(1));
     expect(areEqual(patchedBy(rows(0), patch), rows(1))).toBe(true);
   });
 
-  describe('with more changes than fit', () => {
-    it('replaces the array that has them, and tells the rest one by one', () => {
+  describe('when the changes exceed the limits', () => {
+    it('replaces the array that contains them, and reports the rest individually', () => {
       const from = { port: 1, rows: Array.from({ length: 20_000 }, (_, index) => index), host: 'a' };
       const to = { ...from, port: 2, rows: from.rows.map((value) => value + 500_000), host: 'b' };
       expect(diffJson(from, to).patch.map(({ op, path }) => [op, path])).toEqual([
@@ -142,7 +142,7 @@ describe('diffJson', () => {
       ]);
     });
 
-    it('replaces the document where nothing smaller will do', () => {
+    it('replaces the whole document if nothing smaller fits', () => {
       const from = Object.fromEntries(Array.from({ length: 20_000 }, (_, index) => [`k${index}`, index]));
       const to = Object.fromEntries(Array.from({ length: 20_000 }, (_, index) => [`j${index}`, index]));
       expect(diffJson(from, to)).toEqual({
@@ -151,13 +151,13 @@ describe('diffJson', () => {
       });
     });
 
-    it('does not repeat a long name for each change under it', () => {
+    it('does not repeat a long field name for every change below it', () => {
       const name = 'k'.repeat(100_000);
       const { patch } = diffJson({ [name]: new Array(300).fill(0) }, { [name]: new Array(300).fill(1) });
       expect(patch).toEqual([{ op: 'replace', path: `/${name}`, value: new Array(300).fill(1) }]);
     });
 
-    it('gives a correct patch within the bytes, or one operation', () => {
+    it('returns a correct patch that fits the byte limit or is a single operation', () => {
       const documents = jsonWith(fc.constantFrom('a', 'b', 'é'.repeat(50), '"\n/~'.repeat(20)));
       fc.assert(
         fc.property(documents, documents, fc.integer({ min: 1, max: 1500 }), (from, to, maxBytes) => {
@@ -181,7 +181,7 @@ function areEqual(one: JsonValue, other: JsonValue): boolean {
   return ids.of(one) === ids.of(other);
 }
 
-/** RFC 6902 for add, remove and replace, with own members only: libraries refuse or lose `__proto__`. */
+/** Applies RFC 6902 add, remove and replace using own properties only, because libraries reject or drop `__proto__`. */
 function patchedBy(document: JsonValue, patch: readonly PatchOperation[]): JsonValue {
   const holder: Record<string, JsonValue> = { root: copyOf(document) };
   for (const operation of patch) {

@@ -7,20 +7,20 @@ import { isJsonArray, isJsonObject, member } from '../json/json-value';
 import { StructuralIds } from './structural-ids';
 
 /**
- * The largest diff that people can still read, and the largest response whatever MAX_RESPONSE_BYTES is, because strings
- * have a maximum length.
+ * The largest diff that is still readable, and a size cap that applies regardless of MAX_RESPONSE_BYTES, because
+ * strings have a maximum length.
  */
 const limits: DiffLimits = { maxChanges: 10_000, maxBytes: 64 * 1024 ** 2 };
-/** The most cells that the tables of all arrays have together: a few milliseconds of work. */
+/** The total number of table cells for all arrays: a few milliseconds of work. */
 const alignmentBudget = 250_000;
 
 /**
- * The patch that turns one document into another, and the same as a list for people. The order of members makes no
- * difference (RFC 6902 section 4.6).
+ * Returns the patch that turns one document into another, plus a human-readable change list. Field order is ignored
+ * (RFC 6902 section 4.6).
  *
- * Time and memory are linear in the documents but for aligning the items of arrays, whose total work is bounded. So is
- * the outcome: where the changes within an object or array would be more than `maxChanges` or weigh more than
- * `maxBytes`, it is replaced as a whole. Only the whole document as one operation may weigh more.
+ * Time and memory are linear in the documents, except for array alignment, whose total work is bounded. The output is
+ * bounded too: an object or array whose changes would exceed `maxChanges` or `maxBytes` is replaced as a whole. Only a
+ * single operation that replaces the whole document may be larger.
  */
 export function diffJson(from: JsonValue, to: JsonValue, { maxBytes }: { readonly maxBytes: number }): JsonDiff {
   const bounds = { ...limits, maxBytes: Math.min(limits.maxBytes, maxBytes) };

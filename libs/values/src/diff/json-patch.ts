@@ -1,14 +1,14 @@
 import type { JsonValue } from '../json/json-value';
 
-/** The operations of RFC 6902 that a diff needs. */
+/** The RFC 6902 operations that a diff uses. */
 export type PatchOperation =
   | { readonly op: 'add' | 'replace'; readonly path: string; readonly value: JsonValue }
   | { readonly op: 'remove'; readonly path: string };
 
 export interface Change {
-  /** In the new document; for a removal, in the old one. */
+  /** A pointer into the new document or, for a removal, into the old one. */
   readonly pointer: string;
-  /** Which parts of the pointer, counted from 0, are positions in lists. Left out if none is. */
+  /** The zero-based segments of the pointer that are array indexes. Omitted if there are none. */
   readonly positions?: readonly number[];
   readonly kind: 'added' | 'removed' | 'changed';
   readonly before?: JsonValue;

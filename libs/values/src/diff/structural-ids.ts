@@ -9,7 +9,7 @@ interface Known {
   readonly bytes: number;
 }
 
-/** Gives equal values the same number, regardless of the order of members. Visits each container once. */
+/** Assigns the same ID to equal values, regardless of field order. Visits each container once. */
 export class StructuralIds {
   readonly #byShape = new Map<string, Known>();
   readonly #byContainer = new Map<object, Known>();

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { utf8Length } from './utf8-length';
 
 describe('utf8Length', () => {
-  it('counts as Node does, lone surrogates too', () => {
+  it('matches Buffer.byteLength, including for lone surrogates', () => {
     const units = fc.constantFrom('a', 'é', '߿', 'ࠀ', '￿', '😀', '\ud800', '\udc00');
     fc.assert(
       fc.property(fc.array(units), (parts) => {

@@ -1,11 +1,11 @@
-/** How many bytes a text has in UTF-8, as Node's `Buffer.byteLength` tells it. */
+/** The UTF-8 byte length of a string, like Node's `Buffer.byteLength`. */
 export function utf8Length(text: string): number {
   let bytes = text.length;
   for (let at = 0; at < text.length; at++) {
     const unit = text.charCodeAt(at);
     if (unit < 0x80) continue;
     bytes += unit < 0x800 ? 1 : 2;
-    // Both halves of a character outside the basic plane take four bytes together.
+    // A surrogate pair takes four bytes in total.
     if (unit >= 0xd800 && unit < 0xdc00 && isSecondHalf(text.charCodeAt(at + 1))) at++;
   }
   return bytes;

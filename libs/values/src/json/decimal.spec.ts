@@ -6,7 +6,7 @@ const number = fc
   .map(([digits, exponent]) => ({ token: `${digits}e${exponent}`, scaled: digits * 10n ** BigInt(exponent + 30) }));
 
 describe('decimals', () => {
-  it('compare as whole numbers of their smallest unit do', () => {
+  it('compare like the corresponding scaled integers', () => {
     fc.assert(
       fc.property(number, number, (one, other) => {
         const expected = one.scaled < other.scaled ? -1 : one.scaled > other.scaled ? 1 : 0;
@@ -15,7 +15,7 @@ describe('decimals', () => {
     );
   });
 
-  it('are multiples when the whole numbers are', () => {
+  it('are multiples exactly when the scaled integers are', () => {
     fc.assert(
       fc.property(number, fc.integer({ min: -50, max: 50 }), number, (divisor, factor, other) => {
         fc.pre(divisor.scaled !== 0n);
@@ -28,7 +28,7 @@ describe('decimals', () => {
     );
   });
 
-  it('have one text for each value, which reads as the same value', () => {
+  it('have one text per value, which parses back to the same value', () => {
     fc.assert(
       fc.property(number, ({ token, scaled }) => {
         const text = decimalText(decimalOf(token));
@@ -63,9 +63,11 @@ describe('decimals', () => {
     ['1e-400', false],
     ['-0.0', true],
     ['0e-400', true],
-  ])('knows whether a double holds %s', (token, isExact) => expect(isExactNumber(token)).toBe(isExact));
+  ])('detects whether a double can represent %s exactly', (token, isExact) =>
+    expect(isExactNumber(token)).toBe(isExact),
+  );
 
-  it('knows that no double is so small without reading all digits of the exponent', () => {
+  it('detects underflow without parsing a huge exponent', () => {
     const read = jest.spyOn(globalThis, 'BigInt');
     const isExact = isExactNumber(`1e-${'9'.repeat(1_000)}`);
     const reads = read.mock.calls.length;

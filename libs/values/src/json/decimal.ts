@@ -1,11 +1,11 @@
-/** value = ± 0.digits × 10^exponent, digits without zeros at either end; zero has no digits and no sign. */
+/** value = ± 0.digits × 10^exponent. `digits` has no leading or trailing zeros. Zero has no digits and no sign. */
 export interface Decimal {
   readonly negative: boolean;
   readonly digits: string;
   readonly exponent: bigint;
 }
 
-/** The value of a JSON number, exactly. An exponent is never expanded: 1e999999999 has one digit. */
+/** Parses a JSON number exactly. The exponent is never expanded: 1e999999999 has one digit. */
 export function decimalOf(token: string): Decimal {
   const negative = token.startsWith('-');
   const mark = token.search(/[eE]/);
@@ -22,7 +22,7 @@ export function decimalOf(token: string): Decimal {
   return { negative, digits: all.slice(first, end), exponent };
 }
 
-/** Returns a number below, equal to or above zero, as a comparator does. */
+/** A comparator: returns a negative number, zero or a positive number. */
 export function compareDecimals(one: Decimal, other: Decimal): number {
   const [sign, otherSign] = [signOf(one), signOf(other)];
   if (sign !== otherSign) return sign - otherSign;
@@ -33,11 +33,11 @@ export function compareDecimals(one: Decimal, other: Decimal): number {
 
 export const isWhole = ({ digits, exponent }: Decimal): boolean => exponent >= BigInt(digits.length);
 
-/** Whether `value` is a whole multiple of `divisor`, which is not zero. */
+/** Whether `value` is an integer multiple of `divisor`, which must not be zero. */
 export function isMultiple(value: Decimal, divisor: Decimal): boolean {
   if (value.digits === '') return true;
   const [dividend, factor] = [BigInt(value.digits), BigInt(divisor.digits)];
-  // Both values as whole numbers: value = dividend × 10^shift, in units of the divisor's last digit.
+  // Scale both to integers: value = dividend × 10^shift, in units of the divisor's last digit.
   const shift = value.exponent - BigInt(value.digits.length) - (divisor.exponent - BigInt(divisor.digits.length));
   // The digits never end in zero, so no power of ten divides them.
   if (shift < 0n) return false;
@@ -56,7 +56,7 @@ function powerOfTen(exponent: bigint, modulus: bigint): bigint {
 
 const signOf = ({ digits, negative }: Decimal): -1 | 0 | 1 => (digits === '' ? 0 : negative ? -1 : 1);
 
-/** One text for each value: plain digits as long as they are few, else with an exponent. */
+/** The canonical text of a value: plain digits if there are few, otherwise with an exponent. */
 export function decimalText({ negative, digits, exponent }: Decimal): string {
   const sign = negative ? '-' : '';
   if (digits === '') return '0';

@@ -5,8 +5,8 @@ import { canonicalText } from './canonical-text';
 import { parseJson } from './parse-json';
 import { indentJson } from './indent-json';
 
-describe('indented JSON', () => {
-  it('has the lines of JSON.stringify', () => {
+describe('indentJson', () => {
+  it('produces the same lines as JSON.stringify', () => {
     fc.assert(
       fc.property(fc.json(), (json) => {
         const text = JSON.stringify(JSON.parse(json));
@@ -16,7 +16,7 @@ describe('indented JSON', () => {
     );
   });
 
-  it('is the same value to its last digit', () => {
+  it('preserves every digit', () => {
     fc.assert(
       fc.property(jsonTexts, ({ shown }) => {
         expect(canonicalText(parseJson(indentJson(shown, '    '), { maxDepth: 100 }))).toBe(shown);

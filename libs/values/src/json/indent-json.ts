@@ -6,7 +6,7 @@ const pieceCharacters = 64 * 1024;
 /** Formats a canonical text like `JSON.stringify(value, null, 2)`, but keeps all numbers as written. */
 export const indentJson = (text: string, margin = ''): string => [...indentedPieces(text, margin)].join('');
 
-/** The same text in pieces, for callers that must not block while a long one is written. */
+/** Yields the same text in chunks, for callers that must not block on a long document. */
 export function* indentedPieces(text: string, margin = ''): Generator<string, void> {
   let [result, from, indent] = ['', 0, `\n${margin}`];
   for (let at = 0; at < text.length; at++) {

@@ -3,9 +3,8 @@ import type { JsonValue } from './json-value';
 import { isJsonArray, isJsonObject } from './json-value';
 
 /**
- * Whether two JSON values are equal at every depth. The order of members makes no difference; that of items does, and
- * so does how a number is written: 1.0 is not 1. Stops at the first difference, while `StructuralIds` reads all of
- * both values, which pays when they are compared many times.
+ * Deep equality of JSON values. Field order is ignored; item order and number notation are not (1.0 is not 1). Stops at
+ * the first difference. `StructuralIds` reads both values completely, which pays off only for repeated comparisons.
  */
 export function isSameJsonValue(one: JsonValue, other: JsonValue): boolean {
   if (one === other) return true;

@@ -10,7 +10,7 @@ export function pointerOf(tokens: readonly (string | number)[]): string {
   return tokens.map((token) => `/${escapeToken(token)}`).join('');
 }
 
-/** The tokens of a pointer, or undefined when it is none. */
+/** The tokens of a pointer, or undefined if it is invalid. */
 export function tokensOf(pointer: string): string[] | undefined {
   if (pointer === '') return [];
   if (!pointer.startsWith('/') || /~(?![01])/.test(pointer)) return undefined;
@@ -32,7 +32,7 @@ export function escapeToken(token: string | number): string {
   return token.includes('~') || token.includes('/') ? token.replaceAll('~', '~0').replaceAll('/', '~1') : token;
 }
 
-/** The name that a token stands for (RFC 6901 section 4). Unlike `tokensOf`, it accepts a `~` that escapes nothing. */
+/** Unescapes a token (RFC 6901 section 4). Unlike `tokensOf`, it tolerates a stray `~`. */
 export function unescapeToken(token: string): string {
   return token.replaceAll('~1', '/').replaceAll('~0', '~');
 }

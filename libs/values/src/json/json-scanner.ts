@@ -3,10 +3,10 @@ import { mistakeAt, mistakeInString } from './json-mistakes';
 import { pointerOf } from './json-pointer';
 import { shorten } from '../text/shorten';
 
-/** The text is not JSON. The message says what is wrong, and where. */
+/** A JSON syntax error. The message says what is wrong and where. */
 export class MalformedJson extends Error {
   constructor(
-    /** A sentence without its full stop. */
+    /** A sentence without a full stop. */
     readonly reason: string,
     readonly place?: TextPlace,
   ) {
@@ -16,13 +16,13 @@ export class MalformedJson extends Error {
 
 /** A value that JavaScript would change, or that is nested too deeply. */
 export interface JsonProblem {
-  /** JSON pointer into the text. */
+  /** A JSON Pointer into the text. */
   readonly pointer: string;
-  /** Continues a sentence that begins with the pointer. */
+  /** Completes a sentence that starts with the pointer. */
   readonly message: string;
 }
 
-/** A position in the text that somebody sent, even if only a part of it is being read. */
+/** A position in the original input, even if only part of it is being read. */
 export interface TextPlace {
   readonly line: number;
   readonly column: number;
@@ -31,7 +31,7 @@ export interface TextPlace {
 
 export const firstPlace: TextPlace = { line: 1, column: 1, offset: 0 };
 
-/** The position of a character, for a text that begins at `start`. */
+/** The position of an offset in a text that begins at `start`. */
 export function placeIn(text: string, at: number, start: TextPlace = firstPlace): TextPlace {
   const before = text.slice(0, at);
   const lines = before.split('\n').length - 1;
@@ -39,7 +39,7 @@ export function placeIn(text: string, at: number, start: TextPlace = firstPlace)
   return { line: start.line + lines, column, offset: start.offset + at };
 }
 
-/** The error for a text that is not JSON at this position, with an explanation. */
+/** Builds the syntax error for an offset, with a hint if one applies. */
 export function malformedAt(text: string, at: number, expected: string, start?: TextPlace): MalformedJson {
   const char = text.codePointAt(at);
   const found = char === undefined ? 'the end of the text' : JSON.stringify(String.fromCodePoint(char));
@@ -48,9 +48,9 @@ export function malformedAt(text: string, at: number, expected: string, start?: 
 }
 
 interface Container {
-  /** Names seen so far; undefined for an array. */
+  /** The field names seen so far; undefined for an array. */
   readonly names: Set<string> | undefined;
-  /** Name or index of the element being read. */
+  /** The name or index of the current element. */
   token: string | number;
 }
 
@@ -62,19 +62,19 @@ const literal = /true|false|null/y;
 const whiteSpace = /[ \t\n\r]*/y;
 
 /**
- * Finds the places in a well-formed text whose value JavaScript would change: the first 20, and none after the first
- * one that is too deep.
+ * Finds the values in well-formed JSON that JavaScript would change. Stops after 20, or at the first one that is nested
+ * too deeply.
  */
 export function locateProblems(text: string, maxDepth: number, outerLevels = 0): JsonProblem[] {
   return new JsonScanner(text, maxDepth, outerLevels, maxProblems).scan();
 }
 
-/** Throws `MalformedJson` at the first violation of the grammar (RFC 8259), if there is one. */
+/** Throws `MalformedJson` at the first syntax error (RFC 8259), if there is one. */
 export function requireGrammar(text: string, start?: TextPlace): void {
   new JsonScanner(text, Infinity, 0, 0, start).scan();
 }
 
-/** Keeps a stack of its own, so no depth of nesting overflows. */
+/** Uses an explicit stack, so that deep nesting cannot overflow the call stack. */
 class JsonScanner {
   private readonly stack: Container[] = [];
   private readonly problems: JsonProblem[] = [];
@@ -85,7 +85,7 @@ class JsonScanner {
     private readonly text: string,
     private readonly maxDepth: number,
     private readonly outerLevels: number,
-    /** How many problems to collect; 0 only checks the grammar up to the end. */
+    /** How many problems to collect. With 0, only the syntax is checked. */
     private readonly limit: number,
     private readonly start?: TextPlace,
   ) {}
@@ -101,7 +101,7 @@ class JsonScanner {
     return this.problems;
   }
 
-  /** Reads a scalar or opens a container. Then the position is before the next value or a closing bracket. */
+  /** Reads a scalar or opens a container, leaving the position at the next value or a closing bracket. */
   private readValue(): void {
     const char = this.text[this.at];
     if (char === '{' || char === '[') return this.open(char);
@@ -138,7 +138,9 @@ class JsonScanner {
     }
   }
 
-  /** After a value: a comma and what must follow it, or a closing bracket that `leaveFinished` takes. */
+  /**
+   * After a value, consumes a comma and any field name that follows. A closing bracket is left for `closeContainers`.
+   */
   private next(): void {
     const top = this.stack.at(-1);
     if (top === undefined) return;
@@ -159,7 +161,7 @@ class JsonScanner {
     const name = this.readString('a member name in double quotes');
     if (top?.names) {
       top.token = name;
-      if (top.names.has(name)) this.report('is a member name that appears twice in one object');
+      if (top.names.has(name)) this.report('is a duplicate field name');
       top.names.add(name);
       this.checkSurrogates(name);
     }
@@ -188,7 +190,7 @@ class JsonScanner {
   }
 
   private checkSurrogates(value: string): void {
-    if (!value.isWellFormed()) this.report('has a lone surrogate, which is no Unicode character');
+    if (!value.isWellFormed()) this.report('contains a lone surrogate, which is not valid Unicode');
   }
 
   private isFull(): boolean {
@@ -200,7 +202,7 @@ class JsonScanner {
     this.problems.push({ pointer: this.pointer().toWellFormed(), message });
   }
 
-  /** Shortened as in a response, because each place may be below names of megabytes. */
+  /** Truncated as in a response, because field names can be megabytes long. */
   private pointer(): string {
     let pointer = '';
     for (const { token } of this.stack) {

@@ -1,17 +1,17 @@
 import { JsonText, jsonText, KeptNumber } from './json-text';
 
 describe('jsonText', () => {
-  it('puts texts in as they are written, wherever they stand', () => {
+  it('inserts raw texts verbatim at any depth', () => {
     const value = { content: new JsonText('{"a":1.0}'), list: [new KeptNumber('1e400'), 2, new JsonText('null')] };
     expect(jsonText(value)).toBe('{"content":{"a":1.0},"list":[1e400,2,null]}');
   });
 
-  it('leaves strings alone that look like what it works with', () => {
+  it('does not touch strings that resemble its placeholder', () => {
     const value = { a: '"\\ud800"', b: new JsonText('"\\ud83d\\ude00"'), c: '\\ud800', d: new JsonText('1.0') };
     expect(jsonText(value)).toBe(`{"a":${JSON.stringify(value.a)},"b":"\\ud83d\\ude00","c":"\\\\ud800","d":1.0}`);
   });
 
-  it('gives whoever writes with JSON.stringify what JavaScript reads', () => {
+  it('gives plain JSON.stringify the parsed value', () => {
     expect(JSON.stringify({ a: new JsonText('{"b":1.0}') })).toBe('{"a":{"b":1}}');
   });
 });

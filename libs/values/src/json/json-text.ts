@@ -1,14 +1,14 @@
-/** A placeholder until `jsonText` inserts the text. Unambiguous, because no other string is a lone surrogate. */
+/** A placeholder that `jsonText` replaces. It is unambiguous, because no other string is a lone surrogate. */
 const mark = '\ud800';
 const writtenMark = JSON.stringify(mark);
 
 let texts: string[] | undefined;
 
-/** JSON text that is inserted unchanged: a stored content within a response. */
+/** Raw JSON text that is serialized verbatim, such as stored content inside a response. */
 export class JsonText {
   constructor(readonly text: string) {}
 
-  /** For other writers, such as the log: the value as JavaScript reads it. */
+  /** Other serializers, such as the logger, get the parsed value. */
   toJSON(): unknown {
     if (!texts) return JSON.parse(this.text);
     texts.push(this.text);
@@ -16,10 +16,10 @@ export class JsonText {
   }
 }
 
-/** A number that JavaScript would print in another way, or with another value: `1.0`, `9223372036854775807`. */
+/** A number that JavaScript would print differently or round: `1.0`, `9223372036854775807`. */
 export class KeptNumber extends JsonText {}
 
-/** `JSON.stringify`, with each `JsonText` as it is. */
+/** Like `JSON.stringify`, but writes each `JsonText` verbatim. */
 export function jsonText(value: unknown): string {
   const outer = texts;
   const own = (texts = [] as string[]);

@@ -1,8 +1,8 @@
 import { KeptNumber } from './json-text';
 
 /**
- * Any JSON value as `JSON.parse` returns it, except for numbers that it would change. Members may have any name, even
- * `__proto__`, as own properties.
+ * Any JSON value as `JSON.parse` returns it, except for numbers that it would change. Fields are own properties and can
+ * have any name, even `__proto__`.
  */
 export type JsonValue = null | boolean | number | KeptNumber | string | readonly JsonValue[] | JsonObject;
 
@@ -18,12 +18,12 @@ export function isJsonArray(value: JsonValue | undefined): value is readonly Jso
   return Array.isArray(value);
 }
 
-/** Returns an own member or undefined; `object[name]` would also find members of `Object.prototype`. */
+/** Returns an own field or undefined. `object[name]` would also find properties of `Object.prototype`. */
 export function member(object: JsonObject, name: string): JsonValue | undefined {
   return Object.hasOwn(object, name) ? object[name] : undefined;
 }
 
-/** Sets an own member, even `__proto__`; an assignment would change the prototype instead. */
+/** Sets an own field, even `__proto__`, for which a plain assignment would change the prototype. */
 export function setMember<Value>(object: Record<string, Value>, name: string, value: Value): void {
   if (name === '__proto__') {
     Object.defineProperty(object, name, { value, enumerable: true, configurable: true, writable: true });

@@ -1,10 +1,10 @@
-/** Where a number stands in a JSON text. */
+/** The range of a number in a JSON text. */
 export interface NumberPlace {
   readonly at: number;
   readonly end: number;
 }
 
-/** Finds the numbers in a well-formed text that JavaScript would print differently, in their order. */
+/** Finds, in order, the numbers in well-formed JSON that JavaScript would print differently. */
 export function placesOfKept(text: string): NumberPlace[] {
   const places: NumberPlace[] = [];
   for (let at = 0; at < text.length; at++) {
@@ -19,7 +19,7 @@ export function placesOfKept(text: string): NumberPlace[] {
   return places;
 }
 
-/** The position of the closing quote, or the end of the text. */
+/** The offset of the closing quote, or the end of the text. */
 export function endOfString(text: string, start: number): number {
   let at = start + 1;
   while (at < text.length) {
@@ -48,13 +48,13 @@ export function endOfNumber(text: string, start: number): number {
   return at;
 }
 
-/** `schemas/validation/exact-numbers.ts` uses doubles beyond these two limits as stand-ins. */
+/** Schema validation uses doubles beyond these two limits as stand-ins for exact numbers. */
 export const largestOrdinary = 2 ** 1000;
 export const smallestOrdinary = 2 ** -1000;
 
 const number = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/;
 
-/** Whether JavaScript would print the number differently, as it does `1.0`, `1E2` and 9007199254740993. */
+/** Whether JavaScript would print the number differently, as it does for `1.0`, `1E2` and 9007199254740993. */
 export function isKept(text: string, at: number, end: number): boolean {
   if (end - at <= 16 && isPlain(text, at, end)) return false;
   const token = text.slice(at, end);
@@ -64,7 +64,10 @@ export function isKept(text: string, at: number, end: number): boolean {
   return !isAsPrinted && number.test(token);
 }
 
-/** Whether the number obviously survives: a decimal of up to 15 digits without redundant ones. False if in doubt. */
+/**
+ * A fast check that the number round-trips: a decimal with at most 15 digits, none of them redundant. False if in
+ * doubt.
+ */
 function isPlain(text: string, start: number, end: number): boolean {
   let point = -1;
   for (let at = start; at < end; at++) {
@@ -80,7 +83,7 @@ function isPlain(text: string, start: number, end: number): boolean {
   return text.charCodeAt(end - 1) !== 0x30 && !(beginsWithZero && text.charCodeAt(point + 1) === 0x30);
 }
 
-/** Replaces the numbers at these places, which must be in the order of the text. */
+/** Replaces the numbers in these ranges, which must be in text order. */
 export function replaceNumbers(text: string, places: readonly NumberPlace[], by: (token: string) => string): string {
   let result = '';
   let from = 0;

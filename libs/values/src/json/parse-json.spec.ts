@@ -23,7 +23,7 @@ function refusal(text: string, maxDepth = 100): { code: string; detail: string; 
 
 describe('parseJson', () => {
   it.each(['0', '0.1', '-12.5', '123456789012345', '9007199254740992', '1e-7', '5e-100', '1e+21'])(
-    'gives the number %s as JavaScript has it',
+    'parses %s as a plain number',
     (token) => {
       expect(parseJson(`{"n":${token}}`, limits)).toEqual({ n: Number(token) });
     },
@@ -48,7 +48,7 @@ describe('parseJson', () => {
     '0.69999999999999996',
     '123456789012345678',
     '1.00000000000000001',
-  ])('keeps the number %s as it was written', (token) => {
+  ])('preserves the notation of %s', (token) => {
     const text = `{"a":[true,{"b/c~":${token}},${token}],"__proto__":${token}}`;
     expect(canonicalText(parseJson(text, limits))).toBe(text);
     expect(canonicalText(parseStored(text))).toBe(text);
@@ -56,7 +56,7 @@ describe('parseJson', () => {
   });
 
   it.each(['{1.0:2}', '{"a":1,1.50:2}', '[1.0 2]', '[-01.0]', '[1.0.0]', '[1.e0]', '[1.0e]', '1.0"a"', '1.0[2]', '-'])(
-    'takes %s for malformed all the same',
+    'still rejects %s as malformed',
     (text) => {
       expect(refusal(text)).toMatchObject({
         code: 'malformed',
@@ -65,26 +65,26 @@ describe('parseJson', () => {
     },
   );
 
-  it('takes no character for the mark of a kept number', () => {
+  it('does not mistake any character for the raw number placeholder', () => {
     const text = '{"a":1.0,"b":["\u{10000}x"],"c":["\u{103ff}"],"d":["\u{10ffff}"]}';
     expect(canonicalText(parseJson(text, limits))).toBe(text);
     expect(canonicalText(parseStored(text))).toBe(text);
   });
 
-  it('does not take digits in strings for numbers', () => {
+  it('does not treat digits in strings as numbers', () => {
     expect(parseJson('{"9007199254740993":"1e400 9007199254740993"}', limits)).toEqual({
       '9007199254740993': '1e400 9007199254740993',
     });
   });
 
-  it('refuses a member name twice in one object, however it is escaped', () => {
+  it('rejects a duplicate field name, however it is escaped', () => {
     expect(refusal('{"a":1,"b":{"x":1,"y":2,"x":3}}').pointers).toEqual(['/b/x']);
     expect(refusal(`{"a":1,"${backslash}u0061":2}`).pointers).toEqual(['/a']);
     expect(refusal('{"__proto__":1,"__proto__":1}').pointers).toEqual(['/__proto__']);
     expect(refusal('{"":1,"":1}').pointers).toEqual(['/']);
   });
 
-  it('accepts one name in two objects', () => {
+  it('accepts the same name in different objects', () => {
     expect(parseJson('[{"a":{"a":1}},{"a":1}]', limits)).toEqual([{ a: { a: 1 } }, { a: 1 }]);
   });
 
@@ -92,8 +92,8 @@ describe('parseJson', () => {
     ['raw', '\ud800'],
     ['escaped', `${backslash}ud800`],
     ['in upper case', `${backslash}uDFFF`],
-    ['the wrong way round', `${backslash}udc00${backslash}ud800`],
-  ])('refuses a lone surrogate %s, in values and in names', (_how, surrogate) => {
+    ['in reverse order', `${backslash}udc00${backslash}ud800`],
+  ])('rejects a lone surrogate (%s) in values and names', (_how, surrogate) => {
     expect(refusal(`{"a":["x${surrogate}y"]}`)).toMatchObject({ code: 'unrepresentable', pointers: ['/a/0'] });
     expect(refusal(`{"a":{"${surrogate}":1}}`).code).toBe('unrepresentable');
   });
@@ -103,7 +103,7 @@ describe('parseJson', () => {
     expect(parseJson(`["${backslash}${backslash}ud800"]`, limits)).toEqual([`${backslash}ud800`]);
   });
 
-  it('counts levels and refuses one too many, naming the container', () => {
+  it('rejects one level too many and reports the container', () => {
     expect(parseJson('[[1]]', { maxDepth: 2 })).toEqual([[1]]);
     expect(refusal('{"a":[0,[1]],"b":[[2]]}', 2).pointers).toEqual(['/a/1']);
     for (const levels of [1, 2, 3, 100]) {
@@ -115,7 +115,7 @@ describe('parseJson', () => {
     }
   });
 
-  it('answers for a million levels, closed or not, without reading beyond the first too deep', () => {
+  it('rejects a million levels, closed or not, without parsing past the depth limit', () => {
     const million = 1_000_000;
     const parse = jest.spyOn(JSON, 'parse');
     for (const text of [
@@ -135,12 +135,12 @@ describe('parseJson', () => {
     expect(refusal(`[}${'['.repeat(million)}`).code).toBe('malformed');
   });
 
-  it('tells places under names of megabytes in a few characters', () => {
+  it('truncates pointers below field names that are megabytes long', () => {
     const { pointers } = refusal(`{"${'k'.repeat(2_000_000)}":[${`"${backslash}ud800",`.repeat(30)}0]}`);
     expect(pointers).toEqual(new Array(20).fill(`/${'k'.repeat(254)}…`));
   });
 
-  it('keeps a member named __proto__ as an own member and touches no prototype', () => {
+  it('keeps __proto__ as an own field and does not pollute any prototype', () => {
     const text = '{"__proto__":{"polluted":true},"constructor":1}';
     const value = parseJson(text, limits);
     expect(Object.keys(value as object)).toEqual(['__proto__', 'constructor']);
@@ -150,31 +150,31 @@ describe('parseJson', () => {
 
   it.each([
     ['', 'The text is empty: a JSON value is expected.'],
-    ['{"a":}', 'There is no value behind the colon, at line 1, column 6 (offset 5).'],
-    ['{"a":1,}', 'There is a comma before }: remove it, at line 1, column 8 (offset 7).'],
-    ['[1,]', 'There is a comma before ]: remove it, at line 1, column 4 (offset 3).'],
+    ['{"a":}', 'A value is missing after the colon, at line 1, column 6 (offset 5).'],
+    ['{"a":1,}', 'Trailing comma before }: remove it, at line 1, column 8 (offset 7).'],
+    ['[1,]', 'Trailing comma before ]: remove it, at line 1, column 4 (offset 3).'],
     ['{\n "a": 1\n "b": 2}', 'A comma is missing before the next value, at line 3, column 2 (offset 11).'],
     ['[1 2]', "Expected ',' or ']' but found \"2\", at line 1, column 4 (offset 3)."],
     ['{"a" 1}', 'Expected \':\' but found "1", at line 1, column 6 (offset 5).'],
-    ['nul', 'A text needs double quotes, at line 1, column 1 (offset 0).'],
-    ['1 1', 'There is a second value behind the first: send one JSON value, at line 1, column 3 (offset 2).'],
+    ['nul', 'Strings need double quotes, at line 1, column 1 (offset 0).'],
+    ['1 1', 'Found a second value after the first: send one JSON value, at line 1, column 3 (offset 2).'],
     ['"abc', 'The string that begins here has no closing quote, at line 1, column 1 (offset 0).'],
-    ['[1', "The text ends where ',' or ']' is expected, as if it was cut off, at line 1, column 3 (offset 2)."],
-    ['01', 'A number in JSON has no leading zeros: use 7, or "007" for a text, at line 1, column 2 (offset 1).'],
+    ['[1', "The text seems to be truncated: it ends where ',' or ']' is expected, at line 1, column 3 (offset 2)."],
+    ['01', 'JSON numbers cannot have leading zeros: use 7, or the string "007", at line 1, column 2 (offset 1).'],
     ["{'a':1}", 'Single quotes are not JSON: strings and names need double quotes, at line 1, column 2 (offset 1).'],
-  ])('says where %j is malformed', (text, detail) => {
+  ])('reports the position of the error in %j', (text, detail) => {
     expect(refusal(text)).toMatchObject({ code: 'malformed', detail });
   });
 
-  it('says where a text is malformed behind many values that would change', () => {
+  it('reports a syntax error that follows many unrepresentable values', () => {
     expect(refusal(`[${`"${backslash}ud800",`.repeat(50)}]`).detail).toContain('offset 451');
   });
 
-  it('stops after 20 places', () => {
+  it('stops after 20 problems', () => {
     expect(refusal(`[${`"${backslash}ud800",`.repeat(50)}1]`).pointers).toHaveLength(20);
   });
 
-  it('accepts whatever JSON.stringify prints and gives back the same canonical text', () => {
+  it('round-trips any output of JSON.stringify to the same canonical text', () => {
     fc.assert(
       fc.property(fc.json({ stringUnit: 'grapheme', maxDepth: 6 }), fc.constantFrom(undefined, 2), (json, space) => {
         const text = JSON.stringify(JSON.parse(json), null, space);
@@ -222,7 +222,7 @@ describe('parseJson', () => {
     );
   });
 
-  it('gives back every number to the last digit, in any text', () => {
+  it('preserves every digit of every number', () => {
     const digits = fc.stringMatching(/^[0-9]{1,20}$/);
     const number = fc
       .tuple(

@@ -7,13 +7,13 @@ import type { NumberPlace } from './kept-numbers';
 import { endOfNumber, endOfString, isKept, placesOfKept, replaceNumbers } from './kept-numbers';
 
 export interface ParseLimits {
-  /** The deepest nesting of containers: `[[1]]` has two levels. */
+  /** The maximum nesting depth: `[[1]]` has two levels. */
   readonly maxDepth: number;
-  /** Levels that wrap the limited values and do not count, such as a request body around a content. */
+  /** Wrapper levels that do not count towards the limit, such as a request body around the content. */
   readonly outerLevels?: number;
 }
 
-/** The text is JSON, but JavaScript would change some of its values, or it is nested too deeply. */
+/** The text is valid JSON, but JavaScript would change some of its values, or it is nested too deeply. */
 export class UnrepresentableJson extends Error {
   constructor(
     /** The first 20. */
@@ -24,11 +24,11 @@ export class UnrepresentableJson extends Error {
 }
 
 /**
- * Reads a JSON text; a number that JavaScript would print in another way is a `KeptNumber`. Refuses what JavaScript
- * would change silently: throws `MalformedJson` or `UnrepresentableJson`.
+ * Parses JSON, returning a `RawNumber` for each number that JavaScript would print differently. Rejects anything that
+ * JavaScript would silently change. Throws `MalformedJson` or `UnrepresentableJson`.
  *
- * One cheap pass over the text looks for anything suspicious, and stops where it nests too deeply; then `JSON.parse`
- * does the work. Only when there was something the careful scanner runs, which knows where it is.
+ * A cheap first pass looks for anything suspicious and stops at excessive nesting; then `JSON.parse` does the work. The
+ * full scanner, which reports positions, runs only if something was found.
  */
 export function parseJson(text: string, limits: ParseLimits): JsonValue {
   const { isTooDeep, isSuspicious, members, kept } = glance(text, limits.maxDepth + (limits.outerLevels ?? 0));
@@ -45,18 +45,18 @@ export function parseJson(text: string, limits: ParseLimits): JsonValue {
   return kept.length === 0 ? value : withKeptNumbers(value);
 }
 
-/** Parses a stored text, which is known to be valid. */
+/** Parses stored text, which is known to be valid. */
 export function parseStored(text: string): JsonValue {
   const kept = placesOfKept(text);
   if (kept.length === 0) return JSON.parse(text) as JsonValue;
   return withKeptNumbers(JSON.parse(withMarks(text, kept)) as JsonValue);
 }
 
-/** Unambiguous, because no other string begins with the second half of a surrogate pair. */
+/** Unambiguous, because no other string starts with a low surrogate. */
 const mark = '\udfff';
 
 /**
- * Replaces each kept number by a list with one marked string. In the place of a member name a list is as invalid as a
+ * Replaces each raw number with an array holding one marked string. As a field name, an array is just as invalid as a
  * number.
  */
 function withMarks(text: string, kept: readonly NumberPlace[]): string {
@@ -71,14 +71,14 @@ function withKeptNumbers(value: JsonValue): JsonValue {
     return value.map(withKeptNumbers);
   }
   const members = value as Record<string, JsonValue>;
-  // All are own members already, so assigning `__proto__` is safe.
+  // These are already own properties, so assigning `__proto__` is safe.
   for (const name in members) members[name] = withKeptNumbers(members[name] ?? null);
   return value;
 }
 
 /**
- * Some editors put a byte-order mark at the start of a file, and it gets pasted into bodies. There it is as good as a
- * space; inside a string it is a normal character.
+ * Some editors start a file with a byte-order mark, which then gets pasted into bodies. Between values it is treated as
+ * a space; inside a string it is an ordinary character.
  */
 function withoutByteOrderMarks(text: string): string {
   if (!text.includes(byteOrderMark)) return text;
@@ -96,7 +96,7 @@ function withoutByteOrderMarks(text: string): string {
 
 const byteOrderMark = '\ufeff';
 
-/** Throws the problems that the careful scanner finds, if any. */
+/** Throws if the full scanner finds any problems. */
 function refuseProblems(text: string, { maxDepth, outerLevels }: ParseLimits): void {
   const problems = locateProblems(text, maxDepth, outerLevels);
   if (problems.length > 0) throw new UnrepresentableJson(problems);
@@ -112,13 +112,13 @@ interface Glance {
   /** The numbers that JavaScript would print differently. */
   readonly kept: readonly NumberPlace[];
   readonly isSuspicious: boolean;
-  /** How many members the objects have, in a well-formed text. */
+  /** The number of object fields, assuming that the text is well-formed. */
   readonly members: number;
 }
 
 /**
- * A few characters show what a well-formed text contains. For any other text the result does not matter, but the scan
- * ends.
+ * A quick scan that looks only at a few structural characters. For malformed text the result is meaningless, but the
+ * scan still terminates.
  */
 function glance(text: string, maxDepth: number): Glance {
   const isSuspicious = !text.isWellFormed() || /\\u[dD][89a-fA-F]/.test(text);
@@ -146,7 +146,9 @@ function glance(text: string, maxDepth: number): Glance {
 
 const isArray: (value: JsonValue) => value is readonly JsonValue[] = Array.isArray;
 
-/** `JSON.parse` keeps one of two members of the same name, so fewer than the text has colons means duplicates. */
+/**
+ * `JSON.parse` drops duplicate field names, so fewer fields than the text has colons means that there were duplicates.
+ */
 function countMembers(root: JsonValue): number {
   let members = 0;
   const open: JsonValue[] = [root];
@@ -155,7 +157,7 @@ function countMembers(root: JsonValue): number {
     if (isArray(value)) {
       for (const item of value) if (typeof item === 'object' && item !== null) open.push(item);
     } else {
-      // For an object with many members, `Object.values` would take longer than parsing.
+      // For an object with many fields, `Object.values` would take longer than parsing.
       for (const name in value) {
         members++;
         const item = (value as JsonObject)[name];

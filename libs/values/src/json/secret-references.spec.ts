@@ -1,7 +1,7 @@
 import type { JsonValue } from './json-value';
 import { secretNamed, secretPlaces } from './secret-references';
 
-it('is an object with one member, which names a secret', () => {
+it('recognizes only an object whose single field names a secret', () => {
   expect(secretNamed({ $secret: 'db' })).toBe('db');
   const others: readonly JsonValue[] = [
     ...([{ $secret: 'db', more: 1 }, { $secret: 1 }, { $secret: '' }] as readonly JsonValue[]),
@@ -11,7 +11,7 @@ it('is an object with one member, which names a secret', () => {
   expect(secretNamed(undefined)).toBeUndefined();
 });
 
-it('is found at any depth, and as the whole value', () => {
+it('finds references at any depth, including the root', () => {
   const value = { 'a/b': { $secret: 'one' }, list: [1, { $secret: 'two' }], $secret: { $secret: 'three' } };
   expect([...secretPlaces(value)]).toEqual([
     { pointer: '/a~1b', name: 'one' },

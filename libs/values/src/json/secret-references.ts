@@ -2,7 +2,7 @@ import { appendToken } from './json-pointer';
 import type { JsonValue } from './json-value';
 import { isJsonArray, isJsonObject } from './json-value';
 
-/** The name in `{"$secret": "name"}`, an object with this one member. Undefined for every other value. */
+/** The name in a `{"$secret": "name"}` reference, which must have no other fields. Undefined for any other value. */
 export function secretNamed(value: JsonValue | undefined): string | undefined {
   if (!isJsonObject(value)) return undefined;
   const [[member, name] = [], ...others] = Object.entries(value);
@@ -14,7 +14,10 @@ export interface SecretPlace {
   readonly name: string;
 }
 
-/** Where a value refers to secrets. Only in a project that knows secrets; elsewhere this is content like any other. */
+/**
+ * Finds the secret references in a value. They are references only in a project that uses secrets; elsewhere they are
+ * ordinary content.
+ */
 export function* secretPlaces(value: JsonValue, pointer = ''): Generator<SecretPlace> {
   const name = secretNamed(value);
   if (name !== undefined) yield { pointer, name };

@@ -12,7 +12,7 @@ const merge = (base: string, parent: string, own: string) => {
   return { content: jsonText(content), kept: pointers(kept), ended: pointers(ended) };
 };
 
-/** Every place with a value that is not an object, by its names. Objects are only the way there. */
+/** Every non-object value, keyed by its path. */
 function leaves(value: MaybeJson, path: readonly string[] = []): Map<string, string> {
   if (value === undefined) return new Map();
   if (typeof value !== 'object' || value === null || Array.isArray(value))
@@ -22,7 +22,10 @@ function leaves(value: MaybeJson, path: readonly string[] = []): Map<string, str
 
 const leaf = fc.oneof(fc.integer({ min: 0, max: 2 }), fc.constantFrom('x', null, true), fc.constantFrom([1], [1, 2]));
 const maybe = fc.option(leaf, { nil: undefined });
-/** Always the same objects, so that each value is decided alone and a table of values is a model of it. */
+/**
+ * Documents with a fixed object structure, so that each value merges independently and a flat table can serve as the
+ * model.
+ */
 const shaped = fc.record({ a: maybe, b: fc.record({ c: maybe, d: fc.record({ e: maybe }) }), 'f/~': maybe }).map(plain);
 const anything = fc
   .letrec((tie) => ({
@@ -30,39 +33,39 @@ const anything = fc
   }))
   .value.map((value) => plain(value));
 
-/** As it comes from a text: without what is undefined. */
+/** Round-trips through JSON to drop undefined fields. */
 function plain(value: unknown): JsonValue {
   return parseStored(JSON.stringify(value));
 }
 
 describe('mergeDocuments', () => {
-  it('brings what the parent changed, and lays what the environment changed over it', () => {
+  it("applies the parent's changes and keeps the environment's overrides on top", () => {
     const merged = merge('{"pool":5,"log":"info"}', '{"pool":5,"log":"debug","new":1}', '{"pool":20,"log":"info"}');
     expect(merged).toEqual({ content: '{"pool":20,"log":"debug","new":1}', kept: [], ended: [] });
   });
 
   it.each([
     ['a value that both changed', '{"a":1}', '{"a":2}', '{"a":3}', '{"a":3}', ['/a'], []],
-    ['a value that both changed alike', '{"a":1}', '{"a":2}', '{"a":2}', '{"a":2}', [], ['/a']],
-    ['a member that was removed here', '{"a":1,"b":1}', '{"a":2,"b":1}', '{"b":1}', '{"b":1}', ['/a'], []],
-    ['a member that was removed there', '{"a":1,"b":1}', '{"b":1}', '{"a":1,"b":1}', '{"b":1}', [], []],
-    ['a member that both added', '{}', '{"a":{"b":1}}', '{"a":{"c":1}}', '{"a":{"c":1}}', ['/a'], []],
+    ['a value that both changed identically', '{"a":1}', '{"a":2}', '{"a":2}', '{"a":2}', [], ['/a']],
+    ['a field that the environment removed', '{"a":1,"b":1}', '{"a":2,"b":1}', '{"b":1}', '{"b":1}', ['/a'], []],
+    ['a field that the parent removed', '{"a":1,"b":1}', '{"b":1}', '{"a":1,"b":1}', '{"b":1}', [], []],
+    ['a field that both added', '{}', '{"a":{"b":1}}', '{"a":{"c":1}}', '{"a":{"c":1}}', ['/a'], []],
     ['an array', '{"a":[1,2]}', '{"a":[1,2,3]}', '{"a":[0,2]}', '{"a":[0,2]}', ['/a'], []],
-    ['what is an object no more', '{"a":{"b":1}}', '{"a":1}', '{"a":{"b":2}}', '{"a":{"b":2}}', ['/a'], []],
+    ['a value that is no longer an object', '{"a":{"b":1}}', '{"a":1}', '{"a":{"b":2}}', '{"a":{"b":2}}', ['/a'], []],
     ['a name with a slash', '{"a/b":1}', '{"a/b":2}', '{"a/b":3}', '{"a/b":3}', ['/a~1b'], []],
-    ['the order of members', '{"a":1,"b":2}', '{"b":2,"a":9}', '{"b":2,"a":1}', '{"b":2,"a":9}', [], []],
-    ['no object at all', '1', '2', '1', '2', [], []],
-  ])('decides %s', (_what, base, parent, own, content, kept, ended) => {
+    ['a different field order', '{"a":1,"b":2}', '{"b":2,"a":9}', '{"b":2,"a":1}', '{"b":2,"a":9}', [], []],
+    ['a scalar document', '1', '2', '1', '2', [], []],
+  ])('merges %s', (_what, base, parent, own, content, kept, ended) => {
     expect(merge(base, parent, own)).toEqual({ content, kept, ended });
   });
 
-  it('compares numbers that JavaScript cannot hold, and keeps them as they are written', () => {
+  it('compares and preserves numbers that JavaScript cannot represent', () => {
     const [one, other] = ['{"id":9007199254740993,"rate":1.0}', '{"id":9007199254740992,"rate":1.0}'];
     expect(merge(one, other, one)).toEqual({ content: other, kept: [], ended: [] });
     expect(merge(one, one, other).content).toBe(other);
   });
 
-  it('decides each value like a table of values would', () => {
+  it('matches a flat table model', () => {
     fc.assert(
       fc.property(shaped, shaped, shaped, (base, parent, own) => {
         const { content, kept, ended } = mergeDocuments(base, parent, own);
@@ -82,7 +85,7 @@ describe('mergeDocuments', () => {
     );
   });
 
-  it('changes nothing the second time, and keeps each override until it ends', () => {
+  it('is idempotent, and keeps each override until it ends', () => {
     fc.assert(
       fc.property(anything, anything, anything, (base, parent, own) => {
         const first = mergeDocuments(base, parent, own);
@@ -98,7 +101,7 @@ describe('mergeDocuments', () => {
     );
   });
 
-  it('knows a document that is not there', () => {
+  it('handles a missing document', () => {
     expect(mergeDocuments({ a: 1 }, undefined, { a: 1 }).content).toBeUndefined();
     expect(mergeDocuments({ a: 1 }, undefined, { a: 2 })).toMatchObject({ content: { a: 2 }, kept: [{ pointer: '' }] });
     expect(mergeDocuments(undefined, { a: 1 }, { b: 1 })).toMatchObject({ content: { b: 1 }, kept: [{ pointer: '' }] });
@@ -106,7 +109,7 @@ describe('mergeDocuments', () => {
 });
 
 describe('overridesIn', () => {
-  it('lists what differs, value by value', () => {
+  it('lists each differing value', () => {
     expect(overridesIn({ a: { b: 1, c: 1 }, d: [1] }, { a: { b: 2, e: 1 }, d: [1] })).toEqual([
       { pointer: '/a/b', value: 2, parentValue: 1 },
       { pointer: '/a/c', value: undefined, parentValue: 1 },

@@ -6,9 +6,9 @@ import { StructuralIds } from '../diff/structural-ids';
 /** Undefined for a missing value. */
 export type MaybeJson = JsonValue | undefined;
 
-/** A value of an environment that differs from its parent's. */
+/** A value in an environment that differs from its parent's. */
 export interface Override {
-  /** JSON pointer into the content. */
+  /** A JSON Pointer into the content. */
   readonly pointer: string;
   /** Undefined if only the parent has a value here. */
   readonly value: MaybeJson;
@@ -19,17 +19,19 @@ export interface Override {
 export interface Merged {
   /** Undefined when the config is to be deleted. */
   readonly content: MaybeJson;
-  /** Overrides that stay although the parent has changed the same place. */
+  /** Overrides that remain although the parent changed the same path. */
   readonly kept: readonly Override[];
-  /** Overrides that ended, because the parent now has the same value. */
+  /** Overrides that ended because the parent now has the same value. */
   readonly ended: readonly Override[];
 }
 
 /**
- * Merges three documents: the environment's own changes stay on top of the parent's present value. `base` is the parent's
- * value that `own` came from. Two people's changes of one config are merged likewise: `parent` is what the other published.
- * Objects are merged member by member. Arrays and all other values are replaced as a whole, and so is a value that is not an
- * object on all three sides. Members are in the order of the parent, followed by those that only the environment has.
+ * Three-way merge that keeps an environment's overrides on top of the parent's current value. `base` is the parent
+ * value that `own` was derived from. Concurrent edits of one config merge the same way, with `parent` as the version
+ * that the other user published.
+ *
+ * Objects are merged field by field. Arrays, scalars and values that are not objects on all three sides are replaced as
+ * a whole. Fields follow the parent's order, followed by those that only the environment has.
  */
 export function mergeDocuments(base: MaybeJson, parent: MaybeJson, own: MaybeJson): Merged {
   const ids = new StructuralIds();
@@ -54,7 +56,10 @@ export function mergeDocuments(base: MaybeJson, parent: MaybeJson, own: MaybeJso
   return { content, kept, ended };
 }
 
-/** Lists all differences between an environment's content and the parent's value that it came from, by the same rules. */
+/**
+ * Lists the differences between an environment's content and the parent value that it was derived from, by the same
+ * rules.
+ */
 export function overridesIn(base: MaybeJson, own: MaybeJson): readonly Override[] {
   const ids = new StructuralIds();
   const overrides: Override[] = [];
@@ -69,7 +74,7 @@ export function overridesIn(base: MaybeJson, own: MaybeJson): readonly Override[
   return overrides;
 }
 
-/** Ignores the order of members. Numbers are compared as written. */
+/** Ignores field order. Numbers are compared as written. */
 const isSame = (ids: StructuralIds, one: MaybeJson, other: MaybeJson): boolean =>
   one === undefined || other === undefined ? one === other : ids.of(one) === ids.of(other);
 

@@ -4,9 +4,9 @@ import { isJsonArray, isJsonObject } from '../json/json-value';
 import type { JsonObject, JsonValue } from '../json/json-value';
 import type { MaybeJson } from './merge-documents';
 
-/** An entry that both have changed. */
+/** An entry that both sides changed. */
 interface EntryOfBoth {
-  /** In the merged list, which has their entry there. */
+  /** Its index in the merged list, which holds their version. */
   readonly place: number;
   readonly base: JsonObject;
   readonly theirs: JsonObject;
@@ -16,21 +16,22 @@ interface EntryOfBoth {
 interface MergedList {
   readonly items: readonly JsonObject[];
   readonly both: readonly EntryOfBoth[];
-  /** Whether nobody has added, removed or moved an entry, so that those of both are certainly the same. */
+  /** True if neither side added, removed or moved an entry, so entries certainly correspond by index. */
   readonly isInPlace: boolean;
 }
 
 type Entries = readonly JsonObject[];
 
-/** Most cells of the table that finds out which entries are new. */
+/** The maximum table size for aligning entries. */
 const budget = 1_000_000;
 
 const isEntries = (value: MaybeJson): value is Entries =>
   value !== undefined && isJsonArray(value) && value.length > 0 && value.every(isJsonObject);
 
 /**
- * Merges two versions of a list entry by entry. Undefined if that could lose something or write it twice: the list is then
- * one value. Lists of texts or numbers always are, because their places may mean something together.
+ * Three-way merge of a list of objects, entry by entry. Returns undefined if that could lose or duplicate an entry; the
+ * caller then treats the list as one value. Lists of scalars are never merged, because their positions may be
+ * meaningful together.
  */
 export function mergeLists(base: MaybeJson, theirs: MaybeJson, mine: MaybeJson): MergedList | undefined {
   if (!isEntries(base) || !isEntries(theirs) || !isEntries(mine)) return undefined;
@@ -58,9 +59,9 @@ export function mergeLists(base: MaybeJson, theirs: MaybeJson, mine: MaybeJson):
 }
 
 interface Followed {
-  /** What became of each entry. Undefined if it was removed. */
+  /** The new version of each base entry, or undefined if it was removed. */
   readonly kept: readonly (JsonObject | undefined)[];
-  /** New entries, by the position of the entry that they stand before. */
+  /** New entries, keyed by the index of the base entry they precede. */
   readonly added: ReadonlyMap<number, Entries>;
   readonly isInPlace: boolean;
 }

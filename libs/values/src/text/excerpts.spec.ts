@@ -18,7 +18,7 @@ describe('truncate', () => {
     );
   });
 
-  it('drops an emoji whole', () => {
+  it('never splits an emoji', () => {
     expect(truncate('ab👩‍🚀cd', 6)).toBe('ab…');
   });
 });
@@ -36,7 +36,7 @@ describe('shortenPair', () => {
     );
   });
 
-  it('cuts what the values share', () => {
+  it('trims the common prefix and suffix', () => {
     const around = 'x'.repeat(30);
     expect(shortenPair(`${x}old${x}`, `${x}new${x}`, 120)).toEqual([
       `…${around}old${around}…`,

@@ -4,7 +4,7 @@ function characterStart(text: string, position: number): number {
   return new Intl.Segmenter().segment(text).containing(position)?.index ?? position;
 }
 
-/** Cuts text that people read to at most `maxLength` code units, ellipsis included, and never inside an emoji. */
+/** Truncates display text to at most `maxLength` code units, including the ellipsis, and never inside an emoji. */
 export const truncate = (text: string, maxLength: number): string =>
   text.length <= maxLength ? text : `${text.slice(0, characterStart(text, maxLength - 1))}…`;
 
@@ -12,9 +12,9 @@ export const truncate = (text: string, maxLength: number): string =>
 const contextLength = 30;
 
 /**
- * Shortens two values that are shown side by side, so that different values never look the same. What they share at the
- * start and at the end is cut first. If the rest is still too long, it keeps the first and the last difference, or everything
- * between them with `keepDifference`.
+ * Shortens two values that are shown side by side, so that different values never look the same. The common prefix and
+ * suffix are trimmed first. If the rest is still too long, it keeps the first and the last difference or, with
+ * `keepDifference`, everything between them.
  */
 export function shortenPair(
   left: string,

@@ -1,10 +1,10 @@
 /**
- * Describes bytes that are not UTF-8: their probable encoding, the first wrong place, and what to do. Editors and
+ * Describes bytes that are not UTF-8: their probable encoding, the first invalid byte, and what to do. Some editors and
  * PowerShell save in other encodings.
  */
 export function describeNotUtf8(bytes: Uint8Array, firstLine = 1): string {
   if (bytes[0] === 0x1f && bytes[1] === 0x8b)
-    return 'The body is packed with gzip: send "Content-Encoding: gzip" with it.';
+    return 'The body is compressed with gzip: add the header "Content-Encoding: gzip".';
   const at = firstWrongByte(bytes);
   let [line, lineStart] = [firstLine, 0];
   for (let end = bytes.indexOf(lineFeed); end >= 0 && end < at; end = bytes.indexOf(lineFeed, lineStart)) {
@@ -15,14 +15,14 @@ export function describeNotUtf8(bytes: Uint8Array, firstLine = 1): string {
   if (wide) return `The body is ${wide}, at least from line ${line} on. Save the file as UTF-8.`;
   const found = `0x${(bytes[at] ?? 0).toString(16).padStart(2, '0').toUpperCase()}`;
   const place = `line ${line}, byte ${at - lineStart + 1} (offset ${at})`;
-  return `The body is not UTF-8: there is ${found} at ${place}. Save the file as UTF-8.`;
+  return `The body is not UTF-8: found ${found} at ${place}. Save the file as UTF-8.`;
 }
 
 const lineFeed = 0x0a;
 const [quote, colon] = [0x22, 0x3a];
 /**
- * Byte-order marks, and characters that are frequent in JSON. The marks of UTF-32 contain those of UTF-16, so UTF-32 is
- * checked first.
+ * Byte-order marks, and character sequences that are common in JSON. The UTF-32 marks contain the UTF-16 ones, so
+ * UTF-32 is checked first.
  */
 const signsOfUtf32 = [
   [0xff, 0xfe, 0, 0],
@@ -38,8 +38,8 @@ const signsOfUtf16 = [
 ];
 
 /**
- * In mostly ASCII text, every other byte (UTF-16) or three of four (UTF-32) are zero; JSON has no other reason for zero
- * bytes.
+ * In mostly ASCII text, one byte in two (UTF-16) or three in four (UTF-32) are zero. JSON has no other reason to
+ * contain zero bytes.
  */
 function wideEncodingOf(bytes: Uint8Array): string | undefined {
   const has = (sign: readonly number[]): boolean =>
@@ -49,7 +49,10 @@ function wideEncodingOf(bytes: Uint8Array): string | undefined {
   return signsOfUtf16.some(has) ? 'UTF-16' : undefined;
 }
 
-/** What may follow the first byte of a character (RFC 3629 section 4). Further bytes are 0x80 to 0xbf. */
+/**
+ * For each range of lead bytes: the sequence length and the valid range of the second byte (RFC 3629 section 4). Later
+ * bytes are 0x80 to 0xbf.
+ */
 const characters: readonly (readonly [from: number, to: number, length: number, low: number, high: number])[] = [
   [0x00, 0x7f, 1, 0, 0],
   [0xc2, 0xdf, 2, 0x80, 0xbf],

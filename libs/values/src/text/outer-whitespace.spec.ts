@@ -7,7 +7,7 @@ it.each([
   ['\u200bword', 'begins with the invisible character U+200B'],
   ['BEGIN\nEND \n', 'ends with a space'],
   ['word\n\n', 'ends with a line break'],
-])('points out the whitespace around %j', (value, expected) => {
+])('warns about the whitespace around %j', (value, expected) => {
   expect(describeOuterWhitespace(value)).toContain(`The value ${expected},`);
 });
 

@@ -14,8 +14,8 @@ function nameOf(character: string | undefined): string | undefined {
 }
 
 /**
- * A warning about whitespace around a secret, which nobody can see once it is stored. The final line break of a multi-line
- * value is normal: keys and certificates need it.
+ * A warning about whitespace around a secret, which cannot be seen once it is stored. The final line break of a
+ * multi-line value is normal: keys and certificates need it.
  */
 export function describeOuterWhitespace(value: string): string | undefined {
   const withoutEnd = value.replace(/\r?\n$/, '');

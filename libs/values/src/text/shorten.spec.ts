@@ -2,7 +2,7 @@
 import { shorten } from './shorten';
 
 describe('shorten', () => {
-  it('cuts between characters', () => {
+  it('never splits a surrogate pair', () => {
     for (const length of [254, 255, 256, 257]) {
       const text = shorten(`${'a'.repeat(length)}${'😀'.repeat(10)}`);
       expect(text.isWellFormed()).toBe(true);

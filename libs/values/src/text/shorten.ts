@@ -1,7 +1,7 @@
-/** Of a text in a message. */
+/** The maximum length of a string quoted in a message. */
 export const longestPart = 256;
 
-/** Shortens a text for a message. Names in a document can be as long as the document itself. */
+/** Truncates a string for a message. A field name can be as long as the whole document. */
 export function shorten(text: string, longest = longestPart): string {
   if (text.length <= longest) return text;
   const lastUnit = text.charCodeAt(longest - 2);
@@ -9,6 +9,6 @@ export function shorten(text: string, longest = longestPart): string {
   return `${text.slice(0, splitsCharacter ? longest - 2 : longest - 1)}…`;
 }
 
-/** Like `slice`, but drops the half of a surrogate pair at either end, which is not valid Unicode. */
+/** Like `slice`, but drops half of a surrogate pair at either end, which is not valid Unicode. */
 export const sliceWhole = (text: string, start: number, end: number): string =>
   text.slice(start, end).replace(/^\p{Cs}|\p{Cs}$/gu, '');

@@ -1,9 +1,9 @@
-/** A shorter path has too few characters to give any away. */
+/** A shorter path is too short to reveal any of its characters. */
 const minLengthForHint = 24;
 
 /**
- * The URL of a webhook as `cg` and the console show it. A chat's URL is its credential, so only its origin is shown, and its last
- * characters to tell it from others.
+ * A webhook's URL as `cg` and the console show it. A chat webhook's URL is a credential, so only its origin is shown,
+ * plus its last characters to tell it from others.
  */
 export function webhookLabel({ url, format }: { readonly url: string; readonly format?: string }): string {
   if (format !== 'slack') return url;

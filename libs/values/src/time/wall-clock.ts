@@ -26,7 +26,7 @@ export function instantsOf(wallMs: number, offsetAt: OffsetAt): readonly number[
   return [...offsets].map((offset) => wallMs - offset).filter((instant) => instant + offsetAt(instant) === wallMs);
 }
 
-/** Like `Date`: the first of two instants, and for a skipped time the instant by the offset before the change. */
+/** Like `Date`: picks the first of two instants, and resolves a skipped time with the offset before the transition. */
 export const nearestInstant = (wallMs: number, offsetAt: OffsetAt): number =>
   instantsOf(wallMs, offsetAt)[0] ?? wallMs - offsetAt(wallMs - dayMs);
 

@@ -2,26 +2,26 @@ import { YAMLException } from 'js-yaml';
 import { specialSpaceInName } from '../text/special-spaces';
 import { YamlMistake } from './yaml-mistake';
 
-/** Clearer words for errors of the library that say little to the author of a file. */
+/** Clearer wording for library errors that mean little to a file's author. */
 const inOtherWords: readonly (readonly [RegExp, string])[] = [
-  [/^unexpected end of the \w+ within a flow collection/, 'A { or [ before this is not closed'],
-  [/^unexpected end of the \w+ within a \w+ quoted scalar/, 'A text in quotes before this has no end'],
-  [/^deficient indentation/, 'This line must begin further to the right than the name that it belongs to'],
-  [/^tab characters must not be used in indentation/, 'YAML is indented with spaces, and here is a tab'],
-  [/^nesting exceeded/, 'It is nested too deeply'],
+  [/^unexpected end of the \w+ within a flow collection/, 'An earlier { or [ is not closed'],
+  [/^unexpected end of the \w+ within a \w+ quoted scalar/, 'An earlier quoted string is not closed'],
+  [/^deficient indentation/, 'This line must be indented further than the key it belongs to'],
+  [/^tab characters must not be used in indentation/, 'YAML must be indented with spaces, not tabs'],
+  [/^nesting exceeded/, 'The value is nested too deeply'],
 ];
 
-/** What is wrong with the whole text, wherever the library stopped. */
+/** Problems with the text as a whole, which take precedence over the library's error position. */
 const signs: readonly (readonly [RegExp, string])[] = [
-  [/^(?:<{7}|={7}|>{7})(?: |$)/m, 'A merge left this conflict marker: keep the lines of one side'],
-  [/^```/m, 'A Markdown fence (```) is not YAML: keep what stands between the fences'],
+  [/^(?:<{7}|={7}|>{7})(?: |$)/m, 'This is a merge conflict marker: resolve the conflict'],
+  [/^```/m, 'A Markdown fence (```) is not YAML: keep only the content between the fences'],
 ];
-/** Outside of quotes, at the beginning of a line or behind a colon or dash. */
+/** A special space outside quotes, at the start of a line or after a colon or dash. */
 const misplacedSpace = /^(?:[ \t]*|[^"'\r\n]*[:-])(?:[^\P{Zs} ]|[\u200b\u2060\ufeff])/mu;
 
-/** Translates what the library throws; other errors stay as they are. */
+/** Converts the library's errors to `YamlSyntaxError`, and returns other errors unchanged. */
 export function mistakeOf(error: unknown, text: string): unknown {
-  if (error instanceof RangeError) return new YamlMistake('It is nested too deeply', 1, 1);
+  if (error instanceof RangeError) return new YamlMistake('The value is nested too deeply', 1, 1);
   if (!(error instanceof YAMLException)) return error;
   for (const [sign, says] of signs) {
     const found = sign.exec(text);
@@ -30,7 +30,7 @@ export function mistakeOf(error: unknown, text: string): unknown {
   const space = misplacedSpace.exec(text);
   if (space) {
     const at = space.index + space[0].length - 1;
-    return mistakeAt(text, at, `Here is ${specialSpaceInName(space[0])}, a special space: write a plain one`);
+    return mistakeAt(text, at, `Found the special space ${specialSpaceInName(space[0])}: use a regular space`);
   }
   const at = error.mark?.position ?? 0;
   const says = inOtherWords.find(([theirs]) => theirs.test(error.reason))?.[1] ?? strayBracketIn(text, at);
@@ -40,7 +40,7 @@ export function mistakeOf(error: unknown, text: string): unknown {
 function strayBracketIn(text: string, at: number): string | undefined {
   const sign = text.charAt(at);
   return /[,\]}]/.test(sign)
-    ? `${sign} begins no text: remove it, or put quotes around the text if it is meant`
+    ? `A value cannot start with ${sign}: remove it, or quote the value if it is intended`
     : undefined;
 }
 

@@ -1,13 +1,13 @@
 export interface IndentedText {
   readonly indented: string;
-  /** How many spaces were put before a line, by its number from 1. */
+  /** The number of spaces added to each line, by 1-based line number. */
   readonly added: ReadonlyMap<number, number>;
 }
 
 /**
- * Puts later lines of brackets and quotes to the right of the name before them, and replaces tabs beside them by spaces.
- * Both have no meaning there and most readers accept them, but the library does not. The values stay the same, and so
- * do the numbers of the lines.
+ * Indents the continuation lines of flow collections and quoted scalars past their key, and replaces the tabs around
+ * them with spaces. Neither is significant there and most parsers accept both, but the library does not. Values and
+ * line numbers are unchanged.
  */
 export function indentFlows(text: string): IndentedText {
   return new FlowIndenter(text).indent();
@@ -16,7 +16,7 @@ export function indentFlows(text: string): IndentedText {
 const blank = /[ \t]*/y;
 const restOfLine = /[^\r\n]*(?:\r\n|\n|\r|$)/y;
 const marker = /(?:---|\.\.\.)(?=[ \t\r\n]|$)/y;
-/** An item, or an explicit name or value. */
+/** A sequence item, or an explicit key or value. */
 const indicator = /[-?:](?=[ \t\r\n]|$)/y;
 const property = /[&!][^\s,[\]{}]*/y;
 const blockHeader = /[|>][-+\d]*(?=[ \t\r\n]|$)/y;
@@ -24,7 +24,7 @@ const quoted = /"[^"\\]*(?:\\[^][^"\\]*)*"|'[^']*'/y;
 
 const isSpace = (char: string | undefined): boolean => char === undefined || ' \t\r\n'.includes(char);
 
-/** Reads only as much of YAML as it takes to know where brackets and quotes begin and end. */
+/** Parses just enough YAML to find where flow collections and quoted scalars start and end. */
 class FlowIndenter {
   readonly #added = new Map<number, number>();
   readonly #parts: string[] = [];
@@ -32,7 +32,7 @@ class FlowIndenter {
   #at = 0;
   #lineStart = 0;
   #line = 1;
-  /** The indentation of the list or mapping that the present entry belongs to. */
+  /** The indentation of the sequence or mapping that contains the current entry. */
   #parent = -1;
 
   constructor(private readonly text: string) {}
@@ -42,7 +42,7 @@ class FlowIndenter {
     return { indented: this.#parts.join('') + this.text.slice(this.#copied), added: this.#added };
   }
 
-  /** Reads a line of a mapping or list, with all lines that its last value goes on in. */
+  /** Reads one line of a mapping or sequence, plus the continuation lines of its last value. */
   #entry(): void {
     if (this.#match(marker)) this.#parent = -1;
     for (;;) {
@@ -65,7 +65,7 @@ class FlowIndenter {
     }
   }
 
-  /** A value behind which a colon stands is the name of a member. */
+  /** A scalar followed by a colon is a key. */
   #parentIfName(from: number): boolean {
     this.#match(blank);
     if (this.text[this.#at] !== ':') return false;
@@ -87,7 +87,7 @@ class FlowIndenter {
     }
   }
 
-  /** White space, comments and line breaks between two parts of brackets. */
+  /** Skips whitespace, comments and line breaks inside a flow collection. */
   #space(column: number): void {
     for (;;) {
       const from = this.#at;
@@ -106,7 +106,8 @@ class FlowIndenter {
     const isClosed = this.#match(quoted);
     const end = isClosed ? this.#at : this.text.length;
     this.#at = from;
-    // Without their other half, the library is to find the end of the text, not of the indentation.
+    // If the quote is unclosed, indent to the end, so that the library reports the end of the text rather than bad
+    // indentation.
     while (this.#nextLine() < end || (!isClosed && this.#at < end)) {
       this.#leaveLine();
       this.#push(column);
@@ -114,7 +115,7 @@ class FlowIndenter {
     this.#at = end;
   }
 
-  /** A scalar without quotes, up to a comment, the end of the line, a colon behind a name, or one of these characters. */
+  /** Skips a plain scalar, up to a comment, the end of the line, a key's colon, or one of `ends`. */
   #plain(ends: string): void {
     const { text } = this;
     for (; this.#at < text.length; this.#at++) {
@@ -126,7 +127,7 @@ class FlowIndenter {
     }
   }
 
-  /** Passes over the lines that belong to a value because they are further to the right than its name. */
+  /** Skips the lines that belong to a value because they are indented further than its key. */
   #leaveFurther(): void {
     const further = new RegExp(` {${this.#parent + 1}}|[ \\t]*(?:[\\r\\n]|$)`, 'y');
     do {

@@ -3,7 +3,7 @@ import type { JsonValue } from '../json/json-value';
 import { isKept } from '../json/kept-numbers';
 import { specialSpaceInName, specialSpaceInValue } from '../text/special-spaces';
 
-/** Readers of YAML disagree about a text without quotes. The message says how to write it instead. */
+/** YAML parsers disagree about an unquoted scalar. The message says how to write it instead. */
 export class Ambiguous extends Error {}
 
 const constants = new Map<string, JsonValue>([
@@ -11,30 +11,30 @@ const constants = new Map<string, JsonValue>([
   ...['true', 'True', 'TRUE'].map((source): [string, JsonValue] => [source, true]),
   ...['false', 'False', 'FALSE'].map((source): [string, JsonValue] => [source, false]),
 ]);
-/** In YAML 1.1 these are true and false. */
+/** These are booleans in YAML 1.1. */
 const oldBoolean = /^(?:yes|Yes|YES|no|No|NO|on|On|ON|off|Off|OFF)$/;
-/** So are these, but nearly all readers take them for texts: `axis: y`. */
+/** So are these, but nearly all parsers treat them as strings: `axis: y`. */
 const shortBoolean = /^[yYnN]$/;
 
 const jsonNumber = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/;
-/** YAML 1.1 has an exponent only behind a decimal point, and with a sign. */
+/** In YAML 1.1, an exponent needs a decimal point and a sign. */
 const sharedNumber = /^-?(?:0|[1-9]\d*)(?:\.\d+(?:[eE][+-]\d+)?)?$/;
-/** All that is a number in YAML 1.1 or 1.2. */
+/** Everything that is a number in YAML 1.1 or 1.2. */
 const anyNumber =
   /^(?:[-+]?(?:0b[01_]+|0o[0-7]+|0x[\da-fA-F_]+|\d[\d_]*(?:\.[\d_]*)?(?:[eE][-+]?\d+)?|\.\d[\d_]*(?:[eE][-+]?\d+)?|\.(?:inf|Inf|INF))|\.(?:nan|NaN|NAN))$/;
 
-/** Whether all readers of YAML take these digits of a JSON number for a number, without a tag. */
+/** Whether every YAML parser reads this JSON number as a number without a tag. */
 export const isNumberToAll = (digits: string): boolean => sharedNumber.test(digits);
 
 /**
- * Word processors and chats replace plain quotes by “ and ”, which YAML takes for letters of the text. Other quotes,
- * such as « and », are probably meant as text, and so is a text with two quotations.
+ * Word processors and chat apps replace straight quotes with “ and ”, which YAML treats as part of the string. Other
+ * quotes, such as « and », are probably intended, as is a string with two quotations.
  */
 const typographicQuotes = /^[“”„‟][^“”„‟]*[“”„‟]$/u;
 
 /**
- * The value of a scalar without quotes. Throws `Ambiguous` if readers of YAML 1.1 and 1.2 see different values. Dates
- * and 12:30, which is the number 750 in YAML 1.1, are texts: JSON has no dates, and nobody means the number.
+ * The value of an unquoted scalar. Throws `AmbiguousScalar` if YAML 1.1 and 1.2 parsers would disagree. Dates and 12:30
+ * (the number 750 in YAML 1.1) are strings: JSON has no dates, and the number is never intended.
  */
 export function valueOfPlain(source: string): JsonValue {
   const constant = constants.get(source);
@@ -43,34 +43,32 @@ export function valueOfPlain(source: string): JsonValue {
   if (oldBoolean.test(source)) {
     const meant = /^(?:yes|on)$/i.test(source);
     throw new Ambiguous(
-      `${source} is ${meant} to some readers of YAML and a text to others: write ${meant}, or "${source}"`,
+      `${source} is ${meant} in some YAML parsers and a string in others: write ${meant}, or "${source}"`,
     );
   }
   if (anyNumber.test(source)) {
     const better = jsonNumber.test(source) ? sharedFormOf(source) : 'it as in JSON (-1, 0.5, 1000)';
     throw new Ambiguous(
-      `${source} is a number to some readers of YAML and a text to others: write ${better}, or "${source}"`,
+      `${source} is a number in some YAML parsers and a string in others: write ${better}, or "${source}"`,
     );
   }
   return textOfPlain(source, specialSpaceInValue(source));
 }
 
-/** A name without quotes is its text, even where a value would be a number or true. */
+/** An unquoted key is always a string, even if it looks like a number or boolean. */
 export const nameOfPlain = (source: string): string => textOfPlain(source, specialSpaceInName(source));
 
 function textOfPlain(source: string, space: string | undefined): string {
   if (space !== undefined)
-    throw new Ambiguous(
-      `Here is ${space}, a special space: write a plain one, or put quotes around the text if it is meant`,
-    );
+    throw new Ambiguous(`Found the special space ${space}: use a regular space, or quote the value if it is intended`);
   if (typographicQuotes.test(source))
     throw new Ambiguous(
-      'Typographic quotes are a part of the text in YAML: write " instead, or put " around them if they are meant',
+      'Typographic quotes are part of the string in YAML: use " instead, or wrap the value in " if they are intended',
     );
   return source;
 }
 
-/** The value of a scalar with a tag, which all readers understand alike. Undefined for one that JSON does not have. */
+/** The value of a tagged scalar, which all parsers agree on. Undefined if JSON has no equivalent. */
 export function valueOfTagged(tag: string, source: string): JsonValue | undefined {
   if (tag === '' || tag === 'str') return source;
   const constant = constants.get(source);
@@ -83,18 +81,18 @@ export function valueOfTagged(tag: string, source: string): JsonValue | undefine
 const numberOf = (digits: string): number | KeptNumber =>
   isKept(digits, 0, digits.length) ? new KeptNumber(digits) : Number(digits);
 
-/** 1e-9 as 1.0e-9. */
+/** Rewrites 1e-9 as 1.0e-9. */
 function sharedFormOf(digits: string): string {
   const [mantissa = '', exponent = ''] = digits.split(/e/i);
   return `${mantissa.includes('.') ? mantissa : `${mantissa}.0`}e${/^[-+]/.test(exponent) ? '' : '+'}${exponent}`;
 }
 
-/** Numbers that a popular reader finds in YAML 1.1, although its specification has none of them. */
+/** Strings that a popular YAML 1.1 parser reads as numbers, although the specification does not. */
 const supposedNumber = /^[-+]?[\d_]*(?:\.[\d_]*)?(?:[eE][-+]?\d+)?$/;
 const documentMarker = /^(?:---|\.\.\.)(?=\s|$)/;
 const sexagesimal = /^[-+]?\d[\d_]*(?::[0-5]?\d)+(?:\.[\d_]*)?$/;
 
-/** Whether all readers take this for a text when it has no quotes, as a value and as a name. */
+/** Whether every parser reads this as a string when it is unquoted, both as a value and as a key. */
 export function isTextToAll(source: string): boolean {
   if (constants.has(source) || oldBoolean.test(source) || anyNumber.test(source)) return false;
   return !(

@@ -21,7 +21,7 @@ const mistakeIn = (text: string): readonly [string, number] => {
   throw new Error(`accepted: ${text}`);
 };
 
-/** Texts that some readers of YAML take for another value if they have no quotes. */
+/** Strings that some YAML parsers read as another value unless they are quoted. */
 const tricky = [
   ...['no', 'Yes', 'on', 'OFF', 'y', 'n', 'true', 'False', 'null', 'Null', '~', '', ' ', '  lead', 'trail ', '\ttab'],
   ...[
@@ -80,22 +80,22 @@ const tricky = [
 ];
 
 describe('YAML', () => {
-  it('has the names of axes, and answers of one letter, as texts', () => {
+  it('reads single letters such as y and N as strings', () => {
     expect(read('axes: [x, y]\nanswer: N')).toBe('{"axes":["x","y"],"answer":"N"}');
   });
 
-  it.each(tricky)('keeps the text %j, as a value and as a name', (text) => {
+  it.each(tricky)('round-trips the string %j as a value and as a key', (text) => {
     const value = { value: text, list: [text, { [text]: text }], [text]: 1, last: text };
     for (const each of [value, text, [text]]) {
       const written = yamlText(each);
       expect(readYaml(written).value).toEqual(each);
-      // Other readers must find the same text, also those of YAML 1.1.
+      // Other parsers must read the same string, including YAML 1.1 parsers.
       expect(load(written, { schema: YAML11_SCHEMA })).toEqual(each);
       for (const version of ['1.1', '1.2'] as const) expect(parse(written, { version })).toEqual(each);
     }
   });
 
-  it('gives every JSON text back as it was written', () => {
+  it('round-trips every JSON text exactly', () => {
     fc.assert(
       fc.property(jsonTexts, ({ shown }) => {
         expect(read(yamlText({ value: parseStored(shown) } as JsonValue))).toBe(`{"value":${shown}}`);
@@ -104,12 +104,12 @@ describe('YAML', () => {
     );
   });
 
-  it('writes a number so that all readers find one', () => {
+  it('writes numbers so that every parser reads them as numbers', () => {
     const numbers = parseStored('[1,1.50,1.5e+10,1e-9,1E5,1.5e3]');
     expect(yamlText(numbers)).toBe('- 1\n- 1.50\n- 1.5e+10\n- !!float 1e-9\n- !!float 1E5\n- !!float 1.5e3\n');
   });
 
-  it('reads what people write: constants, numbers, dates, comments, anchors and merges', () => {
+  it('reads common YAML: constants, numbers, dates, comments, anchors and merges', () => {
     const text = `base: &base {port: 80, host: x} # all of them
 a: {<<: *base, port: 81}
 b: *base
@@ -139,19 +139,19 @@ e: >-
       '{"a":{"b":"x y","c":"it\'s [","d":"[ \\"\\n","e":1}}',
     ],
     ["a: [it's,\n{'b': 1}, c:d,\n]\n", '{"a":["it\'s",{"b":1},"c:d"]}'],
-  ])('reads brackets and quotes in %j, wherever their lines begin', (text, found) => {
+  ])('reads the flow collections and quoted scalars in %j, regardless of indentation', (text, found) => {
     expect(read(text)).toBe(found);
   });
 
-  it('reads very many such lines at once', () => {
+  it('reads a very large number of such lines', () => {
     const many = Array.from({ length: 150_000 }, (_, n) => `k${n}: [1,\t2,\n3]\n`).join('');
     expect(Object.keys(readYaml(many).value as object)).toHaveLength(150_000);
   });
 
   it.each([
-    ['a: 1\nb: no\n', 'no is false to some readers of YAML and a text to others: write false, or "no"', 2],
-    ['a: [x, On]', 'On is true to some readers of YAML and a text to others: write true, or "On"', 1],
-    ['a:\n  b: [1_000]\n', expect.stringMatching(/^1_000 is a number to some readers .* or "1_000"$/), 2],
+    ['a: 1\nb: no\n', 'no is false in some YAML parsers and a string in others: write false, or "no"', 2],
+    ['a: [x, On]', 'On is true in some YAML parsers and a string in others: write true, or "On"', 1],
+    ['a:\n  b: [1_000]\n', expect.stringMatching(/^1_000 is a number in some YAML parsers .* or "1_000"$/), 2],
     ['a: 012\n', expect.stringContaining('012 is a number'), 1],
     ['a: 0b11\n', expect.stringContaining('0b11 is a number'), 1],
     ['a: .nan\n', expect.stringContaining('.nan is a number'), 1],
@@ -159,21 +159,21 @@ e: >-
     ['a: 1e-9', expect.stringContaining('write 1.0e-9, or "1e-9"'), 1],
     ['a: 1\nname: “Café”\n', expect.stringContaining('Typographic quotes'), 2],
     ['a: 1\n“name”: 2\n', expect.stringContaining('Typographic quotes'), 2],
-    ['a: 1\na: 2\n', 'This name is in the mapping already', 2],
+    ['a: 1\na: 2\n', 'Duplicate key in this mapping', 2],
     ['a: !secret x\n', expect.stringContaining('!secret'), 1],
     ['a: !!int 1.5\n', expect.stringContaining('!!int'), 1],
     ['a: 1\n\tb: 2\n', expect.stringContaining('tab'), 2],
-    ['? [a]\n: 1\n', 'A name is a single text', 1],
-    ['a: &a [*a]\n', 'An alias stands within what it is an alias of', 1],
-    ['a: 1\nb: *c\n', 'Nothing above has the anchor &c', 2],
+    ['? [a]\n: 1\n', 'A key must be a scalar', 1],
+    ['a: &a [*a]\n', 'An alias cannot be inside its own anchor', 1],
+    ['a: 1\nb: *c\n', 'The anchor &c is not defined above', 2],
     ['a: {\n}, b: 1\n', expect.any(String), 2],
-    ['a: {}\nb: }\n', expect.stringContaining('} begins no text'), 2],
-    ['a: {}\n}: 1\n', expect.stringContaining('} begins no text'), 2],
+    ['a: {}\nb: }\n', expect.stringContaining('A value cannot start with }'), 2],
+    ['a: {}\n}: 1\n', expect.stringContaining('A value cannot start with }'), 2],
     ['a: 1\n---\nb: 1\n', expect.stringContaining('Another document'), 2],
     ['a: "b\n  \u2028c"\n', expect.stringContaining('write "\\u2028" in double quotes'), 2],
-    ['a: {<<: {b: 1}, <<: {b: 2}}', expect.stringContaining('which of two << counts for "b"'), 1],
+    ['a: {<<: {b: 1}, <<: {b: 2}}', expect.stringContaining('which of two << keys applies to "b"'), 1],
     ['# nothing\n', expect.stringContaining('write null'), 1],
-  ])('says what is wrong with %j', (text, says, line) => expect(mistakeIn(text)).toEqual([says, line]));
+  ])('explains the error in %j', (text, says, line) => expect(mistakeIn(text)).toEqual([says, line]));
 
   it.each([
     ['host:\u00a0live', 'U+00A0', 1],
@@ -185,17 +185,17 @@ e: >-
     ['a\u200b: live', 'U+200B', 1],
     ['a: li\u200bve', 'U+200B', 1],
     ['a b\u00a0c: live', 'U+00A0', 1],
-  ])('refuses the special space in %j', (text, code, line) => {
-    expect(mistakeIn(text)).toEqual([expect.stringContaining(`Here is ${code}, a special space`), line]);
+  ])('rejects the special space in %j', (text, code, line) => {
+    expect(mistakeIn(text)).toEqual([expect.stringContaining(`Found the special space ${code}`), line]);
   });
 
-  it('keeps a special space that is meant', () => {
+  it('keeps an intended special space', () => {
     const value = { price: '10\u00a0€', 'a\u00a0b': '\u3000x', half: 'a:\u200b' };
     expect(readYaml('{price: 10\u00a0€, "a\u00a0b": "\u3000x", half: "a:\u200b"}').value).toEqual(value);
     expect(readYaml(yamlText(value)).value).toEqual(value);
   });
 
-  it('takes any number of aliases, as long as the value is not too long with all written out', () => {
+  it('accepts any number of aliases as long as the expanded value is within the limits', () => {
     const tens = (depth: number) =>
       Array.from({ length: depth }, (_, n) => `a${n + 1}: &a${n + 1} [${`*a${n},`.repeat(10)}]\n`).join('');
     expect(Object.keys(readYaml(`a0: &a0 [x]\n${tens(4)}`).value as object)).toHaveLength(5);
@@ -204,9 +204,9 @@ e: >-
     expect(mistakeIn(`a0: &a0 [x]\n${deeper}`)).toEqual([expect.stringContaining('nested too deeply'), 1000]);
   });
 
-  it('finds the anchors of earlier texts', () => {
+  it('resolves anchors from earlier texts', () => {
     const { anchors } = readYaml('one: &x {port: 1}\ntwo: &y {z: 1}\n');
     expect(readYaml('<<: [*x, *y]\n', anchors).value).toEqual({ port: 1, z: 1 });
-    expect(() => readYaml('a: *x\n', new Map([['x', undefined]]))).toThrow('too long to remember &x');
+    expect(() => readYaml('a: *x\n', new Map([['x', undefined]]))).toThrow('too large to keep &x');
   });
 });

@@ -8,32 +8,32 @@ import { indentFlows } from './indent-flows';
 import { Ambiguous, nameOfPlain, valueOfPlain, valueOfTagged } from './plain-scalar';
 import { YamlMistake } from './yaml-mistake';
 
-/** What an alias stands for. */
+/** The value that an alias refers to. */
 export interface Anchor {
   readonly value: JsonValue;
-  /** The length of its JSON, about, with all aliases in it written out. */
+  /** Its approximate JSON length with all aliases expanded. */
   readonly size: number;
-  /** How many containers it has within each other. */
+  /** Its nesting depth. */
   readonly depth: number;
 }
 
-/** Undefined for an anchor that was too long to keep. */
+/** An anchor that was too large to keep maps to undefined. */
 export type EarlierAnchors = ReadonlyMap<string, Anchor | undefined>;
 
 export interface YamlText {
   readonly value: JsonValue;
-  /** Those of this text, by their names. */
+  /** The anchors defined in this text, by name. */
   readonly anchors: ReadonlyMap<string, Anchor>;
 }
 
 const maxDepth = 1_000;
-/** The most characters of a value with all aliases written out. A few, each of the one before, could fill any memory. */
+/** The maximum size of a value with all aliases expanded. A few nested aliases could otherwise exhaust memory. */
 const mostCharacters = 16 * 1024 ** 2;
 
 /**
- * Reads one value. Numbers keep their text. Comments, anchors and merges (`<<`) are understood; an alias may also refer to
- * an anchor `before` this text. Throws `YamlMistake` for what is no YAML, what JSON does not have, and what other readers
- * of YAML read differently.
+ * Parses one value. Numbers keep their notation. Supports comments, anchors and merges (`<<`); an alias can also refer
+ * to an anchor in `before`. Throws `YamlSyntaxError` for invalid YAML, for anything that JSON cannot represent, and for
+ * anything that other YAML parsers read differently.
  */
 export function readYaml(text: string, before: EarlierAnchors = new Map()): YamlText {
   try {
@@ -52,17 +52,17 @@ export function readYaml(text: string, before: EarlierAnchors = new Map()): Yaml
   }
 }
 
-/** Behind this, some readers find no document. */
+/** Some parsers find no document after a leading end marker. */
 const endFirst = /^(?:[ \t]*(?:#.*)?(?:\r\n|\n|\r))*\.\.\.(?=\s|$)/;
-/** YAML 1.1 has more line breaks than YAML 1.2. */
+/** Characters that are line breaks in YAML 1.1 but not in 1.2. */
 const oldLineBreak = /[\u0085\u2028\u2029]/;
 
 class YamlReader {
   readonly #events: readonly Event[];
-  /** Undefined as long as the value is being read. */
+  /** An anchor maps to undefined while its value is being read. */
   readonly #anchors = new Map<string, Anchor | undefined>();
   #next = 0;
-  /** Where the last part of the text with a place of its own begins. */
+  /** The offset of the last node that has a position. */
   #offset = 0;
   #size = 0;
   #deepest = 0;
@@ -74,21 +74,28 @@ class YamlReader {
     const { index, 0: found = '' } = oldLineBreak.exec(text) ?? {};
     if (index !== undefined) {
       const escape = `\\u${found.charCodeAt(0).toString(16).padStart(4, '0')}`;
-      throw mistakeAt(text, index, `Some readers of YAML begin a line here: write "${escape}" in double quotes`);
+      throw mistakeAt(
+        text,
+        index,
+        `Some YAML parsers treat this character as a line break: write "${escape}" in double quotes`,
+      );
     }
     this.#events = parseEvents(text, { maxDepth });
   }
 
   read(): YamlText {
-    if (endFirst.test(this.text)) this.#fail('A document ends here before it has begun: remove the line', 0);
+    if (endFirst.test(this.text)) this.#fail('A document end marker comes before any content: remove this line', 0);
     const [, first] = this.#events;
     if (!first || (first.type === EVENT_ID.SCALAR && first.valueStart < 0 && first.tagStart < 0))
-      throw mistakeAt(this.text, 0, 'There is no value: write null, if that is meant');
+      throw mistakeAt(this.text, 0, 'The document is empty: write null if that is intended');
     if (
       first.type === EVENT_ID.SCALAR &&
       /[|>][-+]?\d[-+]?[ \t]*(?:#.*)?[\r\n]+$/.test(this.text.slice(0, first.valueStart))
     )
-      this.#fail('Readers of YAML disagree how far this text is indented: put it in double quotes', first.valueStart);
+      this.#fail(
+        'YAML parsers disagree about the indentation of this string: put it in double quotes',
+        first.valueStart,
+      );
     this.#next = 1;
     const value = this.#node(1);
     if (this.#events.length > this.#next + 1) this.#refuseSecond();
@@ -98,15 +105,15 @@ class YamlReader {
   #refuseSecond(): never {
     const markers = [...this.text.matchAll(/^(?:---|\.\.\.)(?=\s|$)/gm)].filter(({ index }) => index >= this.#offset);
     this.#offset = (markers.find(([marker]) => marker === '---') ?? markers[0])?.index ?? this.#offset;
-    return this.#fail('Another document begins here, and only one is read');
+    return this.#fail('Another document starts here, but only one is allowed');
   }
 
-  /** `level`: in how many containers the value would be if it was one itself. */
+  /** `level` is the nesting depth that the value has if it is a container. */
   #node(level: number): JsonValue {
     const event = this.#events[this.#next++];
     if (event?.type === EVENT_ID.ALIAS) return this.#alias(event, level);
     if (event?.type !== EVENT_ID.SCALAR && event?.type !== EVENT_ID.SEQUENCE && event?.type !== EVENT_ID.MAPPING)
-      throw new Error('a value is missing among the events');
+      throw new Error('expected a value event');
     if (event.anchorStart < 0) return this.#value(event, level);
     const name = this.text.slice(event.anchorStart, event.anchorEnd);
     const [size, deepest] = [this.#size, this.#deepest];
@@ -126,15 +133,15 @@ class YamlReader {
     this.#size += anchor.size;
     this.#deepest = Math.max(this.#deepest, level - 1 + anchor.depth);
     if (this.#size > mostCharacters)
-      this.#fail(`With its aliases written out, the value is longer than ${mostCharacters} characters`);
-    if (this.#deepest > maxDepth) this.#fail('With its aliases written out, the value is nested too deeply');
+      this.#fail(`With its aliases expanded, the value is longer than ${mostCharacters} characters`);
+    if (this.#deepest > maxDepth) this.#fail('With its aliases expanded, the value is nested too deeply');
     return anchor.value;
   }
 
   #refuseAlias(name: string): never {
-    if (this.#anchors.has(name)) return this.#fail('An alias stands within what it is an alias of');
-    if (!this.before.has(name)) return this.#fail(`Nothing above has the anchor &${name}`);
-    return this.#fail(`The values of all anchors above are too long to remember &${name}: write its value here`);
+    if (this.#anchors.has(name)) return this.#fail('An alias cannot be inside its own anchor');
+    if (!this.before.has(name)) return this.#fail(`The anchor &${name} is not defined above`);
+    return this.#fail(`The anchors above are too large to keep &${name}: write its value here`);
   }
 
   #value(event: ScalarEvent | SequenceEvent | MappingEvent, level: number): JsonValue {
@@ -159,7 +166,7 @@ class YamlReader {
 
   #members(level: number): JsonObject {
     const object: Record<string, JsonValue> = {};
-    /** Names that only a merge has set. A member of the mapping itself replaces them. */
+    /** Keys set only by a merge. The mapping's own keys override them. */
     let merged: Map<string, JsonValue> | undefined;
     while (this.#events[this.#next]?.type !== EVENT_ID.POP) {
       const name = this.#name(level);
@@ -168,7 +175,7 @@ class YamlReader {
         this.#merge(object, merged, level);
         continue;
       }
-      if (Object.hasOwn(object, name) && !merged?.delete(name)) this.#fail('This name is in the mapping already');
+      if (Object.hasOwn(object, name) && !merged?.delete(name)) this.#fail('Duplicate key in this mapping');
       this.#size += name.length + 4;
       setMember(object, name, this.#node(level + 1));
     }
@@ -176,7 +183,7 @@ class YamlReader {
     return object;
   }
 
-  /** The name of a member; undefined for `<<`. */
+  /** Reads a key. Returns undefined for `<<`. */
   #name(level: number): string | undefined {
     const event = this.#events[this.#next];
     if (event?.type === EVENT_ID.SCALAR) {
@@ -192,7 +199,7 @@ class YamlReader {
       return name;
     }
     const name = this.#node(level + 1);
-    if (isJsonArray(name) || isJsonObject(name)) return this.#fail('A name is a single text');
+    if (isJsonArray(name) || isJsonObject(name)) return this.#fail('A key must be a scalar');
     return typeof name === 'string' ? name : jsonText(name);
   }
 
@@ -202,14 +209,14 @@ class YamlReader {
     const sources = isJsonArray(source) ? source : [source];
     const own = new Map<string, JsonValue>();
     for (const each of sources) {
-      if (!isJsonObject(each)) return this.#fail('Behind << is a mapping, or a list of them', offset);
+      if (!isJsonObject(each)) return this.#fail('<< must be followed by a mapping or a list of mappings', offset);
       for (const name of Object.keys(each)) if (!own.has(name)) own.set(name, each[name] ?? null);
     }
     for (const [name, value] of own) {
       const before = merged.get(name);
       if (before !== undefined && jsonText(before) !== jsonText(value))
         this.#fail(
-          `Readers of YAML disagree which of two << counts for ${jsonText(name)}: write one, with a list`,
+          `YAML parsers disagree about which of two << keys applies to ${jsonText(name)}: use one << with a list`,
           offset,
         );
       if (Object.hasOwn(object, name)) continue;
@@ -225,7 +232,7 @@ class YamlReader {
     try {
       if (event.tagStart >= 0) {
         const tag = this.#tagOf(event);
-        // `! 12` is a text to some readers and a number to others.
+        // `! 12` is a string in some parsers and a number in others.
         const isUnclear = tag === '' && event.style === SCALAR_STYLE.PLAIN && valueOfPlain(source) !== source;
         const value = isUnclear ? undefined : valueOfTagged(tag, source);
         return value === undefined ? this.#refuseTag(event) : value;
@@ -237,7 +244,7 @@ class YamlReader {
     }
   }
 
-  /** `str` for `!!str`, nothing for `!`, and all else as it is written. */
+  /** Returns `str` for `!!str`, an empty string for `!`, and any other tag as written. */
   #tagOf({ tagStart, tagEnd }: ScalarEvent | SequenceEvent | MappingEvent): string {
     const tag = this.text.slice(tagStart, tagEnd);
     const [, short, long] = /^!(?:!(\w+)|<tag:yaml\.org,2002:(\w+)>)?$/.exec(tag) ?? [, tag];
@@ -246,7 +253,7 @@ class YamlReader {
 
   #refuseTag({ tagStart, tagEnd }: ScalarEvent | SequenceEvent | MappingEvent): never {
     const tag = this.text.slice(tagStart, tagEnd);
-    return this.#fail(`The tag ${tag} has no meaning in a config: write the value itself`, tagStart);
+    return this.#fail(`The tag ${tag} is not supported in a config: write the value itself`, tagStart);
   }
 
   #fail(says: string, offset = this.#offset): never {

@@ -1,9 +1,9 @@
-/** Why a text is not accepted as YAML. */
+/** Thrown for text that is not accepted as YAML. */
 export class YamlMistake extends Error {
   constructor(
-    /** A sentence without its full stop. */
+    /** A sentence without a full stop. */
     message: string,
-    /** Counted from 1. */
+    /** 1-based. */
     readonly line: number,
     readonly column: number,
   ) {

@@ -18,7 +18,7 @@ import { Tokens } from './tokens';
 
 type Login = Shapes['SessionDto'];
 
-/** One login, or all of them if there is no id. */
+/** The session to revoke, or all sessions if there is no ID. */
 type Ending = { readonly sessionId?: string; readonly createdAt?: string };
 
 const thisFirst = (a: Login, b: Login): number =>
@@ -29,14 +29,14 @@ export function AccountScreen() {
   const list = useInfiniteQuery(logins());
   const [ending, setEnding] = useState<Ending>();
   const hasAccount = useHasAccount();
-  // Administrators keep theirs, for when the provider does not answer.
+  // Administrators keep their password, in case the identity provider is unavailable.
   const hasPassword = !hasAccount || self?.isAdmin;
   return (
     <Screen
-      title="My logins"
+      title="Sessions and tokens"
       about={
         self &&
-        `Everywhere that ${self.email} is signed in. End what you do not know${hasAccount ? '' : ', and change the password'}.`
+        `Active sessions for ${self.email}. Revoke any that you do not recognize${hasAccount ? '' : ', and change your password'}.`
       }
     >
       <Awaited answer={list}>
@@ -45,9 +45,9 @@ export function AccountScreen() {
             <thead>
               <tr>
                 <th>Signed in</th>
-                <th>Ends</th>
+                <th>Expires</th>
                 <th>
-                  <span className="unseen">Actions</span>
+                  <span className="sr-only">Actions</span>
                 </th>
               </tr>
             </thead>
@@ -57,17 +57,17 @@ export function AccountScreen() {
                   <td>
                     <When time={createdAt} /> {isCurrent && <span className="tag">this browser</span>}
                   </td>
-                  <td data-label="Ends">
+                  <td data-label="Expires">
                     <When time={expiresAt} />
                   </td>
-                  <td className="least">
+                  <td className="col-narrow">
                     {!isCurrent && (
                       <Button
                         size="compact-sm"
                         variant="default"
                         onClick={() => setEnding({ sessionId: id, createdAt })}
                       >
-                        End
+                        Revoke
                       </Button>
                     )}
                   </td>
@@ -83,7 +83,7 @@ export function AccountScreen() {
           Sign out everywhere
         </Button>
       </Group>
-      <Title order={2}>Tokens for programs</Title>
+      <Title order={2}>API tokens</Title>
       {self && <Tokens userId={self.id} />}
       {self && hasPassword && (
         <>
@@ -96,10 +96,10 @@ export function AccountScreen() {
   );
 }
 
-/** Whether the user signs in with the company's account. Then the node asks for no password to end logins. */
+/** Whether the user signs in with SSO. If so, revoking sessions does not require a password. */
 function useHasAccount(): boolean {
   const state = useSubject(login.state);
-  return state.is === 'in' && state.hasAccount === true;
+  return state.is === 'signedIn' && state.hasAccount === true;
 }
 
 function EndLogins({ ending, onClose }: { ending: Ending; onClose: () => void }) {
@@ -116,7 +116,7 @@ function EndLogins({ ending, onClose }: { ending: Ending; onClose: () => void })
       );
       if (isAll) return login.end();
       void queries.invalidateQueries({ queryKey: ['logins'] });
-      tellDone('The login has ended.');
+      tellDone('Session revoked.');
       onClose();
     },
   });
@@ -125,18 +125,19 @@ function EndLogins({ ending, onClose }: { ending: Ending; onClose: () => void })
     end.mutate();
   };
   return (
-    <Modal opened onClose={onClose} title={isAll ? 'Sign out everywhere' : 'End this login'}>
+    <Modal opened onClose={onClose} title={isAll ? 'Sign out everywhere' : 'Revoke session'}>
       <form onSubmit={submit}>
         <Stack>
           <p>
             {createdAt ? (
               <>
-                Whoever signed in <When time={createdAt} /> has to do so again.
+                The session that started <When time={createdAt} /> will be signed out.
               </>
             ) : (
-              'You have to sign in again in every browser, here too.'
+              'You will have to sign in again in every browser, including this one.'
             )}{' '}
-            Browsers are signed out at once, the command line {hasAccount ? 'too' : 'when its access token expires'}.
+            Browsers are signed out immediately, and{' '}
+            {hasAccount ? 'so is the CLI' : 'the CLI when its access token expires'}.
           </p>
           {!hasAccount && (
             <PasswordInput
@@ -147,13 +148,13 @@ function EndLogins({ ending, onClose }: { ending: Ending; onClose: () => void })
               data-autofocus
               value={currentPassword}
               onChange={(event) => setCurrentPassword(event.currentTarget.value)}
-              visibilityToggleButtonProps={{ 'aria-label': 'Show the password', tabIndex: 0 }}
+              visibilityToggleButtonProps={{ 'aria-label': 'Show password', tabIndex: 0 }}
             />
           )}
           {end.error && <Trouble error={end.error} />}
           <Group justify="flex-end">
             <Button type="submit" loading={end.isPending}>
-              {isAll ? 'Sign out everywhere' : 'End'}
+              {isAll ? 'Sign out everywhere' : 'Revoke'}
             </Button>
           </Group>
         </Stack>

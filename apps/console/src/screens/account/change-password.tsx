@@ -5,9 +5,9 @@ import { api, dataOf } from '../../api/client';
 import { useChange } from '../../api/use-change';
 import { Trouble } from '../../ui/trouble';
 
-const visibility = { 'aria-label': 'Show the password', tabIndex: 0 };
+const visibility = { 'aria-label': 'Show password', tabIndex: 0 };
 
-/** A new password ends all logins, including this one, so the page then asks for it. */
+/** Changing the password revokes all sessions, including this one, so the user has to sign in again. */
 export function ChangePassword({ userId }: { userId: string }) {
   const [currentPassword, setCurrentPassword] = useState('');
   const [password, setPassword] = useState('');
@@ -18,7 +18,7 @@ export function ChangePassword({ userId }: { userId: string }) {
       ),
     {
       changes: [['logins']],
-      done: () => 'Your password is changed. All your logins end.',
+      done: () => 'Password changed. All your sessions have been revoked.',
       onDone: () => {
         setCurrentPassword('');
         setPassword('');

@@ -15,31 +15,31 @@ import { Trouble } from '../../ui/trouble';
 import { When } from '../../ui/when';
 import { Written } from '../../ui/written-text';
 
-/** The tokens with which programs sign in as this user. */
+/** The API tokens that let automation act as this user. */
 export function Tokens({ userId }: { userId: string }) {
   const list = useInfiniteQuery(tokens(userId));
   const [isCreating, creating] = useDisclosure();
   const revoke = useChange(
     (tokenId: string, header) =>
       dataOf(api.DELETE('/v1/users/{userId}/tokens/{tokenId}', { params: { path: { userId, tokenId }, header } })),
-    { changes: [['tokens']], done: () => 'The token is no longer valid.' },
+    { changes: [['tokens']], done: () => 'Token revoked.' },
   );
   return (
     <>
       <Awaited answer={list} height={80}>
         {(found) =>
           found.length === 0 ? (
-            <p>No program signs in as you.</p>
+            <p>You have no API tokens.</p>
           ) : (
             <table className="rows">
               <thead>
                 <tr>
                   <th>Name</th>
-                  <th>At most</th>
-                  <th>Used</th>
-                  <th>Ends</th>
+                  <th>Maximum role</th>
+                  <th>Last used</th>
+                  <th>Expires</th>
                   <th>
-                    <span className="unseen">Actions</span>
+                    <span className="sr-only">Actions</span>
                   </th>
                 </tr>
               </thead>
@@ -49,27 +49,25 @@ export function Tokens({ userId }: { userId: string }) {
                     <td>
                       <Written>{name}</Written>
                     </td>
-                    <td data-label="At most">{role ?? 'what you may'}</td>
-                    <td className="least" data-label="Used">
+                    <td data-label="Maximum role">{role ?? 'same as you'}</td>
+                    <td className="col-narrow" data-label="Last used">
                       {lastUsedOn ? dayOf(lastUsedOn) : 'never'}
                     </td>
-                    <td className="least" data-label="Ends">
+                    <td className="col-narrow" data-label="Expires">
                       <When time={expiresAt} />
                     </td>
-                    <td className="least">
+                    <td className="col-narrow">
                       <ConfirmButton
                         label="Revoke"
                         of={name}
                         question={
                           <>
                             <p>
-                              With it, programs {mayDo(role)} in{' '}
-                              {projectId ? <ProjectName id={projectId} /> : 'all of your projects'}.{' '}
-                              {lastUsedOn ? `One did so on ${dayOf(lastUsedOn)}.` : 'None has used it yet.'}
+                              This token can {mayDo(role)} in{' '}
+                              {projectId ? <ProjectName id={projectId} /> : 'all your projects'}.{' '}
+                              {lastUsedOn ? `It was last used on ${dayOf(lastUsedOn)}.` : 'It has never been used.'}
                             </p>
-                            <p>
-                              They are refused from now on. The token cannot be brought back: they need another one.
-                            </p>
+                            <p>Anything that uses it will lose access immediately. This cannot be undone.</p>
                           </>
                         }
                         onConfirm={() => revoke.mutate(id)}
@@ -93,12 +91,13 @@ export function Tokens({ userId }: { userId: string }) {
   );
 }
 
-/** The node counts days in universal time. */
+/** The node records days in UTC. */
 const day = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeZone: 'UTC' });
 const dayOf = (date: string): string => day.format(new Date(date));
 
 const mayDo = (role: string | null): string =>
-  ({ viewer: 'see configs', editor: 'change configs', admin: 'manage projects' })[role ?? ''] ?? 'do what you may';
+  ({ viewer: 'read configs', editor: 'change configs', admin: 'manage projects' })[role ?? ''] ??
+  'do everything you can';
 
 function ProjectName({ id }: { id: string }) {
   const { data } = useQuery(project(id));
@@ -106,10 +105,10 @@ function ProjectName({ id }: { id: string }) {
 }
 
 const roles: readonly { readonly value: Shapes['RoleName'] | ''; readonly label: string }[] = [
-  { value: '', label: 'everything that I may' },
-  { value: 'viewer', label: 'see (viewer)' },
-  { value: 'editor', label: 'change configs (editor)' },
-  { value: 'admin', label: 'manage projects (admin)' },
+  { value: '', label: 'Same access as me' },
+  { value: 'viewer', label: 'Read configs (viewer)' },
+  { value: 'editor', label: 'Edit configs (editor)' },
+  { value: 'admin', label: 'Manage projects (admin)' },
 ];
 const terms = [7, 30, 90, 365].map((days) => ({ value: String(days), label: `${days} days` }));
 
@@ -138,17 +137,17 @@ function CreateToken({ userId, onClose }: { userId: string; onClose: () => void 
     <Modal
       opened
       onClose={onClose}
-      title={create.data ? 'The token' : 'Create token'}
+      title={create.data ? 'Your new API token' : 'Create token'}
       closeOnClickOutside={!create.data}
       closeOnEscape={!create.data}
     >
       {create.data ? (
         <Stack>
           {create.data.token === undefined ? (
-            <p>The token was made, but its answer was lost. Revoke it, and create another.</p>
+            <p>The token was created, but the response was lost. Revoke it and create a new one.</p>
           ) : (
             <>
-              <p>It is shown only now: copy it to where the program finds it.</p>
+              <p>Copy the token now. It will not be shown again.</p>
               <CopiedText label="token" text={create.data.token} />
             </>
           )}
@@ -161,7 +160,7 @@ function CreateToken({ userId, onClose }: { userId: string; onClose: () => void 
           <Stack>
             <TextInput
               label="Name"
-              description="What uses it, such as: deploy from CI. The audit trail shows it."
+              description="What the token is for, e.g. “CI deploy”. Shown in the audit log."
               required
               withAsterisk={false}
               data-autofocus
@@ -169,16 +168,16 @@ function CreateToken({ userId, onClose }: { userId: string; onClose: () => void 
               onChange={(event) => setName(event.currentTarget.value)}
             />
             <Select
-              label="It may"
+              label="Access"
               data={roles}
               value={role}
               allowDeselect={false}
               onChange={(next) => setRole(next ?? '')}
             />
             <Select
-              label="Where"
+              label="Project"
               data={[
-                { value: '', label: 'all of my projects' },
+                { value: '', label: 'All my projects' },
                 ...own.map(({ id, name: label }) => ({ value: id, label })),
               ]}
               value={projectId}
@@ -187,7 +186,7 @@ function CreateToken({ userId, onClose }: { userId: string; onClose: () => void 
               onChange={(next) => setProjectId(next ?? '')}
             />
             <Select
-              label="Valid for"
+              label="Expires in"
               data={terms}
               value={days}
               allowDeselect={false}

@@ -10,20 +10,20 @@ import { environmentOf } from '../../ui/environment';
 import type { ActivitySearch } from './activity-search';
 import { readActivitySearch } from './activity-search';
 
-/** The last hour has a button of its own. */
+/** "Last hour" has its own button. */
 const spans = [
   { value: 'day', label: 'Last day' },
   { value: 'week', label: 'Last week' },
 ];
 
 interface ActivityFiltersProps {
-  /** Undefined if the feed is that of all projects. */
+  /** Undefined for the feed of all projects. */
   readonly family: Family | undefined;
   readonly search: ActivitySearch;
   readonly found: readonly Activity[];
 }
 
-/** One tap shows the last hour. Everything else is folded away on a phone. */
+/** "Last hour" is always one tap away. The other filters are collapsed on a phone. */
 export function ActivityFilters({ family, search, found }: ActivityFiltersProps) {
   const navigate = useNavigate();
   const { last, who, where } = search;
@@ -38,7 +38,7 @@ export function ActivityFilters({ family, search, found }: ActivityFiltersProps)
   const people = new Map([...seen, ...members.map(({ userId, email }): [string, string] => [userId, email])]);
   const nameOf = useNames([...people.keys()]);
   return (
-    <div className="feed-filters" role="search" aria-label="Filter the changes">
+    <div className="feed-filters" role="search" aria-label="Filter activity">
       <Button
         variant={last === 'hour' ? 'filled' : 'default'}
         aria-pressed={last === 'hour'}
@@ -51,7 +51,7 @@ export function ActivityFilters({ family, search, found }: ActivityFiltersProps)
       </Button>
       <div className="feed-folded" data-open={isOpen || undefined}>
         <Select
-          aria-label="When"
+          aria-label="Time range"
           placeholder="Any time"
           data={spans}
           clearable
@@ -59,19 +59,19 @@ export function ActivityFilters({ family, search, found }: ActivityFiltersProps)
           onChange={(next) => change({ last: next })}
         />
         <Select
-          aria-label="Who"
+          aria-label="Author"
           comboboxProps={{ width: 'max-content', position: 'bottom-start' }}
-          placeholder="Everybody"
+          placeholder="All authors"
           data={[...people].map(([value, address]) => ({ value, label: nameOf(value) ?? address }))}
           searchable
           clearable
-          nothingFoundMessage="Nobody matches"
+          nothingFoundMessage="No matching users"
           value={who ?? null}
           onChange={(next) => change({ who: next })}
         />
         {family?.isDivided && (
           <Select
-            aria-label="Where"
+            aria-label="Environment"
             placeholder="All environments"
             data={family.all
               .filter(({ parentId }) => parentId !== null)

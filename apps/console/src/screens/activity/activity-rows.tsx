@@ -12,9 +12,9 @@ import { UndoActivity } from './undo-activity';
 
 interface ActivityRowsProps {
   readonly found: readonly Activity[];
-  /** Whether the feed is that of one project, whose name stands above it. */
+  /** Whether the feed is for a single project, whose name is already in the header. */
   readonly isOfOne: boolean;
-  /** Whether that has environments. Without any, no label is needed. */
+  /** Whether that project has environments. If not, rows need no environment badge. */
   readonly isDivided: boolean;
 }
 
@@ -28,11 +28,11 @@ export function ActivityRows({ found, ...props }: ActivityRowsProps) {
       <table className="rows feed">
         <thead>
           <tr>
-            <th>What</th>
-            <th>Who</th>
+            <th>Change</th>
+            <th>Author</th>
             <th>When</th>
             <th>
-              <span className="unseen">Actions</span>
+              <span className="sr-only">Actions</span>
             </th>
           </tr>
         </thead>
@@ -58,7 +58,7 @@ function Row({ change, isOfOne, isDivided, onUndo }: RowProps) {
   const changes = shownChanges(change);
   return (
     <tr>
-      <td className="most">
+      <td className="col-wide">
         <div className="feed-head">
           {places.map(({ projectId, projectName, environment }) => (
             <span key={projectId} className="place-name">
@@ -82,7 +82,7 @@ function Row({ change, isOfOne, isDivided, onUndo }: RowProps) {
           </span>
         </div>
         {changes.length > 0 && <ChangeList changes={changes} />}
-        {hasMore && configs === items.length && <span className="why">and more values</span>}
+        {hasMore && configs === items.length && <span className="hint">and more changes</span>}
         {note !== null && note !== title && (
           <div className="aside">
             <Written>{note}</Written>
@@ -92,10 +92,10 @@ function Row({ change, isOfOne, isDivided, onUndo }: RowProps) {
       <td className="who" data-label="By">
         <Person id={actorId} name={actorName} />
       </td>
-      <td className="least">
+      <td className="col-narrow">
         <When time={at} />
       </td>
-      <td className="least">
+      <td className="col-narrow">
         {isUndone && <span className="tag">undone</span>}
         {undo && (
           <Button size="compact-sm" variant="default" aria-label={`Undo ${name}`} onClick={() => onUndo(change)}>
@@ -109,7 +109,7 @@ function Row({ change, isOfOne, isDivided, onUndo }: RowProps) {
 
 const fates: Readonly<Record<string, string>> = { create: ' created', delete: ' deleted' };
 
-/** Leads to what the change did to this config. */
+/** Links to the diff of this config. */
 function Config({
   item: { projectId, key, operation, version, previousVersion },
 }: {

@@ -11,10 +11,10 @@ import { ActivityRows } from './activity-rows';
 import type { ActivitySearch } from './activity-search';
 import './activity.css';
 
-/** Nobody tells the page what happens in other projects, so it asks now and then while it is visible. */
+/** Changes in other projects are not pushed to the page, so poll while it is visible. */
 const everyMs = 15_000;
 
-/** Who changed what, where and why: in a project with its environments, or everywhere. */
+/** The activity feed of a project and its environments, or of all projects. */
 export function ActivityScreen() {
   const { projectId } = useParams({ strict: false });
   const search: ActivitySearch = useSearch({ strict: false });
@@ -23,10 +23,10 @@ export function ActivityScreen() {
   const filter = { projectId: search.where ?? whole, actorId: search.who, last: search.last };
   const list = useInfiniteQuery({
     ...activity(filter),
-    // Whoever comes back wants to see what has happened meanwhile.
+    // Always refetch when the user returns to the feed.
     staleTime: 0,
     enabled: projectId === undefined || family !== undefined,
-    // Somebody who reads further back is not disturbed.
+    // Stop polling once the user has loaded older pages, so that the list does not shift.
     refetchInterval: ({ state: { data } }) => ((data?.pages.length ?? 0) > 1 ? false : everyMs),
   });
   const isFiltered = Object.keys(search).length > 0 || list.isPlaceholderData;
@@ -35,16 +35,16 @@ export function ActivityScreen() {
       title={projectId === undefined ? 'All activity' : 'Activity'}
       about={
         family?.isDivided
-          ? 'Changes of configs here and in all environments, newest first.'
-          : 'Changes of configs, newest first.'
+          ? 'Config changes in this project and all its environments, newest first.'
+          : 'Config changes, newest first.'
       }
     >
       <ActivityFilters family={family} search={search} found={list.data ?? []} />
       <Awaited answer={list} height={240}>
         {(found) =>
           found.length === 0 ? (
-            <Empty icon="activity" title={isFiltered ? 'Nothing happened' : 'Nothing has happened yet'}>
-              {isFiltered ? 'At least nothing that these filters show.' : 'Every change of a config will be here.'}
+            <Empty icon="activity" title={isFiltered ? 'No matching activity' : 'No activity yet'}>
+              {isFiltered ? 'Try changing the filters.' : 'Config changes will appear here.'}
             </Empty>
           ) : (
             <ActivityRows found={found} isOfOne={projectId !== undefined} isDivided={family?.isDivided === true} />

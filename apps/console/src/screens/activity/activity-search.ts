@@ -1,13 +1,13 @@
 const spans = { hour: 1, day: 24, week: 7 * 24 } as const;
 export type Span = keyof typeof spans;
 
-/** What the feed shows. It is part of the address, so that people can send it to each other. */
+/** The feed's filters. They are in the URL, so that they can be shared. */
 export interface ActivitySearch {
   /** The last hour, day or week. */
   readonly last?: Span;
-  /** The id of a user. */
+  /** A user ID. */
   readonly who?: string;
-  /** The id of an environment or of the project itself. */
+  /** The ID of an environment or of the base project. */
   readonly where?: string;
 }
 

@@ -9,8 +9,8 @@ const change = (pointer: string, kind: string, before?: string, after?: string) 
 });
 const item = (key: string, ...changes: readonly object[]) => ({ key, changes }) as unknown as Activity['items'][number];
 
-describe('the values in a line of the feed', () => {
-  it('are those before and after, with every digit, and a note for what is too long', () => {
+describe('previewChanges', () => {
+  it('shows exact old and new values, and a placeholder for long ones', () => {
     const items = [
       item('app', change('/a', 'changed', '1.0', '2'), change('/b', 'added'), change('/c', 'removed', '3')),
     ];
@@ -21,7 +21,7 @@ describe('the values in a line of the feed', () => {
     ]);
   });
 
-  it('are named with the keys of several configs, and not shown of one that is new', () => {
+  it('prefixes the key if several configs changed, and omits the content of a new config', () => {
     const items = [
       item('app', change('/a', 'added', undefined, '1')),
       item('new', change('', 'added', undefined, '{}')),

@@ -2,7 +2,9 @@ import type { Activity } from '../../api/activity';
 import type { ShownChange } from '../../ui/change-list';
 import { toFirstChanges } from '../../ui/change-list';
 
-/** The first values that a change has changed. Of several configs, each value is named with its key. */
+/**
+ * The first few changed values of a feed entry. If several configs changed, each path is prefixed with its config key.
+ */
 export const shownChanges = ({ items, configs }: Pick<Activity, 'items' | 'configs'>): readonly ShownChange[] =>
   items.flatMap(({ key, changes }) =>
     toFirstChanges(changes).map((change) =>

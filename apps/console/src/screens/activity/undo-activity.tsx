@@ -12,11 +12,11 @@ interface UndoActivityProps {
 }
 
 /**
- * Undoes a change: exactly as long as nothing newer exists, and then value by value. In a protected project it becomes a
- * request.
+ * Undoes a change: exactly if nothing has changed since, otherwise field by field. In a protected project, this opens a
+ * change request.
  */
 export function UndoActivity({ change: { index, changesetId, places, undo }, title, onClose }: UndoActivityProps) {
-  // Then the feed says that it was undone.
+  // Revert the changeset itself, so that the feed marks it as undone.
   if (changesetId !== null && undo?.isExact)
     return (
       <UndoChangeset projectId={places[0]?.projectId ?? ''} changeset={{ id: changesetId, title }} onClose={onClose} />
@@ -28,9 +28,9 @@ export function UndoActivity({ change: { index, changesetId, places, undo }, tit
         propose={() => dataOf(api.POST('/v1/activity/{index}/undo', { params: { path: { index } } }))}
         title={undoOf(title)}
         verb="Undo"
-        done={(what) => `${what}: the change was undone.`}
-        nothing="There is nothing to take back: all of it was changed since."
-        remark={!undo?.isExact && <p>What others have changed since stays as it is.</p>}
+        done={(what) => `Undid the change to ${what}.`}
+        nothing="Nothing to undo: every value has been changed since."
+        remark={!undo?.isExact && <p>Later changes are kept.</p>}
         isAllChosen
         onClose={onClose}
       />

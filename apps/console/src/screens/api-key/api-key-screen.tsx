@@ -16,7 +16,10 @@ import { Screen } from '../../ui/screen';
 import { ClockTime } from '../../ui/when';
 
 const graces = [
-  { seconds: 0, label: 'At once. Do that when the key has leaked: services are refused until they have the new one.' },
+  {
+    seconds: 0,
+    label: 'Immediately. Use this if the key has leaked: services lose access until they have the new key.',
+  },
   { seconds: 3_600, label: 'In an hour' },
   { seconds: 86_400, label: 'In a day' },
   { seconds: 604_800, label: 'In a week' },
@@ -24,7 +27,7 @@ const graces = [
 
 export function ApiKeyScreen() {
   const { projectId } = useParams({ from: '/projects/$projectId/api-key' });
-  // The router reuses this component for the next project. The key gives each project a state of its own.
+  // The router reuses this component across projects. The React key resets its state.
   return <KeyOfProject key={projectId} projectId={projectId} />;
 }
 
@@ -32,33 +35,36 @@ function KeyOfProject({ projectId }: { projectId: string }) {
   const { data: own } = useQuery(project(projectId));
   const { data: may } = useQuery(permissions(projectId));
   const [isReplacing, replacing] = useDisclosure();
-  /** When the key that was replaced here expires. Null if none was replaced, or if it ended at once. */
+  /**
+   * When the previous key expires after a rotation on this screen. Null if there was none, or if the key expired
+   * immediately.
+   */
   const [formerEndsAt, setFormerEndsAt] = useState<string | null>(null);
   return (
     <Screen
       title="API key"
-      about="Services read the configs with it. It lets them change nothing."
+      about="Services use this key to read configs. It does not allow changes."
       actions={<EnvironmentSign projectId={projectId} />}
     >
       <Stack maw="46rem">
         <Text>
-          The present key ends in <span className="code">{own?.apiKeyHint ?? '…'}</span>. The whole of it was shown
-          once, when it was made.
+          The current key ends in <span className="code">{own?.apiKeyHint ?? '…'}</span>. The full key was shown only
+          once, when it was created.
         </Text>
         {formerEndsAt !== null && (
           <Text role="status">
-            The key before it works until <ClockTime time={formerEndsAt} />.
+            The previous key works until <ClockTime time={formerEndsAt} />.
           </Text>
         )}
         <CopiedText label="command" text={`curl ${nodeUrl}/v1/read -H "X-API-Key: $API_KEY"`} />
         {may?.permissions.includes('api-key.regenerate') ? (
           <Group>
             <Button variant="default" onClick={replacing.open}>
-              Replace the key
+              Rotate key
             </Button>
           </Group>
         ) : (
-          <Text c="dimmed">A project admin can replace it.</Text>
+          <Text c="dimmed">Only a project admin can rotate the key.</Text>
         )}
       </Stack>
       {isReplacing && <ReplaceKey projectId={projectId} onReplaced={setFormerEndsAt} onClose={replacing.close} />}
@@ -89,7 +95,7 @@ function ReplaceKey({ projectId, onReplaced, onClose }: ReplaceKeyProps) {
       <Modal
         opened
         onClose={onClose}
-        title="The new API key"
+        title="Your new API key"
         size="lg"
         closeOnClickOutside={false}
         closeOnEscape={false}
@@ -98,10 +104,10 @@ function ReplaceKey({ projectId, onReplaced, onClose }: ReplaceKeyProps) {
       </Modal>
     );
   return (
-    <Modal opened onClose={onClose} title="Replace the key">
+    <Modal opened onClose={onClose} title="Rotate API key">
       <Stack>
         <Audience projectId={projectId} />
-        <Radio.Group label="When shall the present key end?" value={grace} onChange={setGrace}>
+        <Radio.Group label="When should the current key expire?" value={grace} onChange={setGrace}>
           <Stack gap="xs" mt="xs">
             {graces.map(({ seconds, label }) => (
               <Radio key={seconds} value={String(seconds)} label={label} />
@@ -117,7 +123,7 @@ function ReplaceKey({ projectId, onReplaced, onClose }: ReplaceKeyProps) {
             onClick={() => replace.mutate(Number(grace))}
             loading={replace.isPending}
           >
-            Replace
+            Rotate
           </PublishButton>
         </Group>
       </Stack>

@@ -10,30 +10,30 @@ import { fieldError } from '../../ui/local-time';
 import type { AuditSearch } from './audit-search';
 import { minuteOf, readAuditSearch } from './audit-search';
 
-/** The kinds of records, by the first part of the command's name. */
+/** Record categories, keyed by command name prefix. */
 const kinds = [
   ['config', 'Configs'],
-  ['changeset', 'Changes published together'],
+  ['changeset', 'Changesets'],
   ['schema', 'Schemas'],
   ['project', 'Projects and environments'],
   ['role', 'Members'],
   ['webhook', 'Webhooks'],
   ['user', 'Users'],
-  ['session', 'Logins'],
-  ['token', 'Tokens'],
+  ['session', 'Sessions'],
+  ['token', 'API tokens'],
 ] as const;
-/** Records of these kinds belong to no project. */
+/** These categories do not belong to a project. */
 const ofAll: ReadonlySet<string> = new Set(['schema', 'user', 'session', 'token']);
 
 interface AuditFiltersProps {
-  /** The project of the screen; undefined if it shows all projects. */
+  /** The current project, or undefined in the system audit log. */
   readonly projectId: string | undefined;
   readonly search: AuditSearch;
 }
 
 /**
- * Filters by who did what, where and when. The address contains the filters, so that links can too. On a phone they are
- * folded away until one of them is set.
+ * The audit log filters. They are in the URL, so that they can be linked to. On a phone they are collapsed until one is
+ * set.
  */
 export function AuditFilters({ projectId, search }: AuditFiltersProps) {
   const navigate = useNavigate();
@@ -54,25 +54,25 @@ export function AuditFilters({ projectId, search }: AuditFiltersProps) {
         gap="sm"
         className="filters"
         role="search"
-        aria-label="Filter the records"
+        aria-label="Filter audit log"
         visibleFrom={isOpen ? undefined : 'sm'}
       >
         <Who projectId={projectId} value={search.who ?? ''} onChange={(who) => change({ who })} />
         <Select
-          label="What"
-          placeholder="Everything"
+          label="Category"
+          placeholder="All categories"
           data={kinds
             .filter(([value]) => projectId === undefined || !ofAll.has(value))
             .map(([value, label]) => ({ value, label }))}
           clearable
-          clearButtonProps={{ 'aria-label': 'Show everything' }}
+          clearButtonProps={{ 'aria-label': 'Clear category' }}
           value={search.what ?? null}
           onChange={(what) => change({ what: what ?? '' })}
         />
         {projectId === undefined && (
           <WhichProject
             value={search.project ?? null}
-            // Other projects have other configs.
+            // The config filter is specific to a project.
             onChange={(id) => change({ project: id ?? '', config: '' })}
           />
         )}
@@ -117,9 +117,9 @@ function Who({ projectId, ...props }: ValueProps & { readonly projectId: string 
   const [text, setText] = useTyped(props.value);
   const { data: all = [] } = useInfiniteQuery({ ...users(text), enabled: projectId === undefined });
   const { data: members = [] } = useQuery({ ...everyMember(projectId ?? ''), enabled: projectId !== undefined });
-  // What another screen has read is there too.
+  // Includes users that other screens have already cached.
   const known = [...new Set([...all, ...members].map(({ email }) => email))];
-  return <Named {...{ ...props, text, setText, known }} label="Who" placeholder="E-mail address" type="email" />;
+  return <Named {...{ ...props, text, setText, known }} label="Actor" placeholder="Email address" type="email" />;
 }
 
 function WhichConfig({ projectId, ...props }: PlaceProps) {
@@ -129,7 +129,7 @@ function WhichConfig({ projectId, ...props }: PlaceProps) {
   return <Named {...{ ...props, text, setText, known }} label="Config" placeholder="Key" type="text" />;
 }
 
-/** The text of a field. It also follows the address, which links and the back button change. */
+/** Input state that also follows the URL, which links and the back button can change. */
 function useTyped(value: string) {
   const typed = useState(value);
   const [, setText] = typed;
@@ -146,7 +146,7 @@ interface NamedProps extends ValueProps {
   readonly known: readonly string[];
 }
 
-/** A name with proposals. It filters once it is a known name, or when the user presses Enter or leaves the field. */
+/** An input with suggestions. The filter applies as soon as the text matches a suggestion, or on Enter or blur. */
 function Named({ text, setText, known, value, onChange, ...props }: NamedProps) {
   const id = useId();
   const isComplete = text === '' || known.includes(text);
@@ -207,7 +207,7 @@ function WhichProject({ value, onChange }: WhichProjectProps) {
       searchable
       clearable
       clearButtonProps={{ 'aria-label': 'Show all projects' }}
-      nothingFoundMessage="No project matches"
+      nothingFoundMessage="No matching projects"
       data={[...(chosen ? [chosen] : []), ...others].map(({ id, name }) => ({ value: id, label: name }))}
       searchValue={text}
       onSearchChange={setText}

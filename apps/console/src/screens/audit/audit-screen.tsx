@@ -25,7 +25,8 @@ function filterOf(projectId: string | undefined, { who, what, project, config, f
   const place = projectId ?? project;
   return {
     ...(place && { projectId: place, ...(config && { configKey: config }) }),
-    // The screen of a project shows the environment that its header names. Here a project is meant as a whole.
+    // A project's own audit log covers only the current environment. The system audit log's project filter includes all
+    // environments.
     ...(projectId === undefined && project && { include: 'environments' }),
     ...(who && { actorId: who }),
     ...(what && { command: what }),
@@ -34,7 +35,7 @@ function filterOf(projectId: string | undefined, { who, what, project, config, f
   };
 }
 
-/** Who did what: in one project, or everywhere for system administrators. */
+/** The audit log of one project or, for system administrators, of everything. */
 export function AuditScreen() {
   const { projectId } = useParams({ strict: false });
   const { data: self } = useQuery(me());
@@ -42,12 +43,12 @@ export function AuditScreen() {
   const isReader = projectId === undefined ? self?.isAdmin : may?.permissions.includes('audit.read');
   if (isReader !== false) return <Records projectId={projectId} />;
   return (
-    <Empty icon="audit" title="Only administrators see the audit trail">
+    <Empty icon="audit" title="Only administrators can view the audit log">
       {projectId === undefined ? (
-        <TextLink to="/activity">Changes of configs</TextLink>
+        <TextLink to="/activity">View config activity</TextLink>
       ) : (
         <TextLink to="/projects/$projectId/activity" params={{ projectId }}>
-          Changes of configs
+          View config activity
         </TextLink>
       )}
     </Empty>
@@ -62,12 +63,12 @@ function Records({ projectId }: { readonly projectId: string | undefined }) {
   const isFiltered = Object.values(search).some(Boolean) || list.isPlaceholderData;
   return (
     <Screen
-      title={projectId ? 'Audit' : 'System audit'}
-      about="Every change, also those that were refused. The records form a chain: none can be altered unnoticed."
+      title={projectId ? 'Audit log' : 'System audit log'}
+      about="Every change, including rejected ones. Records are hash-chained, so tampering can be detected."
       actions={
         self?.isAdmin && (
           <Button variant="default" onClick={() => verify.mutate()} loading={verify.isPending}>
-            Verify the chain
+            Verify integrity
           </Button>
         )
       }
@@ -76,22 +77,22 @@ function Records({ projectId }: { readonly projectId: string | undefined }) {
       {verify.data && (
         <Alert color={verify.data.valid ? 'teal' : 'red'} role="status">
           {verify.data.valid
-            ? `All ${verify.data.checked} records are as they were written.`
-            : `Record ${verify.data.firstBroken?.index} does not fit: ${verify.data.firstBroken?.reason}`}
+            ? `All ${verify.data.checked} records are intact.`
+            : `Record ${verify.data.firstBroken?.index} failed verification: ${verify.data.firstBroken?.reason}`}
         </Alert>
       )}
       <AuditFilters projectId={projectId} search={search} />
       <Awaited answer={list} height={240}>
         {(found) =>
           found.length === 0 ? (
-            <Empty icon="audit" title={isFiltered ? 'Nothing matches' : 'Nothing has happened yet'} />
+            <Empty icon="audit" title={isFiltered ? 'No matching records' : 'No records yet'} />
           ) : (
             <table className="rows">
               <thead>
                 <tr>
-                  <th>What</th>
-                  {projectId === undefined && <th>Where</th>}
-                  <th>Who</th>
+                  <th>Event</th>
+                  {projectId === undefined && <th>Project</th>}
+                  <th>Actor</th>
                   <th>When</th>
                 </tr>
               </thead>
@@ -111,11 +112,11 @@ function Records({ projectId }: { readonly projectId: string | undefined }) {
 
 interface RowProps {
   readonly record: Shapes['AuditDto'];
-  /** Whether the list covers all projects. Then each row names its project. */
+  /** Whether the list covers all projects, so that each row shows its project. */
   readonly isOfAll: boolean;
 }
 
-/** A record. The user can open the values that it changed below it. */
+/** One record, expandable to show the values that it changed. */
 function Row({ record, isOfAll }: RowProps) {
   const [isOpen, values] = useDisclosure();
   return (
@@ -123,10 +124,10 @@ function Row({ record, isOfAll }: RowProps) {
       <tr>
         <td>
           <RecordSummary record={record} />{' '}
-          {record.outcome === 'rejected' && <span className="tag">refused: {record.code?.replaceAll('-', ' ')}</span>}
+          {record.outcome === 'rejected' && <span className="tag">rejected: {record.code?.replaceAll('-', ' ')}</span>}
           {hasValues(record) && (
             <button type="button" className="link" aria-expanded={isOpen} onClick={values.toggle}>
-              {isOpen ? 'Hide the values' : 'Show the values'}
+              {isOpen ? 'Hide changes' : 'Show changes'}
             </button>
           )}
         </td>
@@ -138,7 +139,7 @@ function Row({ record, isOfAll }: RowProps) {
         <td className="who" data-label="By">
           <Actor record={record} />
         </td>
-        <td className="least">
+        <td className="col-narrow">
           <ClockTime time={record.at} />
         </td>
       </tr>
@@ -153,9 +154,9 @@ function Row({ record, isOfAll }: RowProps) {
   );
 }
 
-/** A login has no actor yet: its user is the subject of the record. */
+/** A sign-in has no actor yet, so show the record's subject. */
 function Actor({ record: { actorId, actorEmail, command, subject } }: { record: Shapes['AuditDto'] }) {
   const name = actorEmail ?? (command.startsWith('session.begin') ? subject.name : null);
   if (name !== null) return <Address text={name} />;
-  return actorId === null ? 'the node' : 'a deleted user';
+  return actorId === null ? 'system' : 'a deleted user';
 }

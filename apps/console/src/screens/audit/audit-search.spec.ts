@@ -1,13 +1,13 @@
 import { minuteOf, momentOf } from './audit-search';
 
-describe('the span of time of the audit trail', () => {
-  it('goes from the beginning of one minute to the end of another, where one looks from', () => {
+describe('the time range of the audit log', () => {
+  it('runs from the start of one minute to the end of another, in local time', () => {
     const at = (time: string) => new Date(time).toISOString();
     expect(momentOf('2026-01-31T22:30', 'from')).toBe(at('2026-01-31T22:30:00.000'));
     expect(momentOf('2026-01-31T22:30', 'to')).toBe(at('2026-01-31T22:30:59.999'));
   });
 
-  it('takes a day as a whole, and what is no time as none', () => {
+  it('expands a date to the whole day, and ignores invalid input', () => {
     expect([minuteOf('2026-01-31', 'from'), minuteOf('2026-01-31', 'to')]).toEqual([
       '2026-01-31T00:00',
       '2026-01-31T23:59',

@@ -7,15 +7,15 @@ import { Written } from '../../ui/written-text';
 
 type Subject = Shapes['AuditDto']['subject'];
 
-/** What was done, with the name of its subject. The name is a link if there is a screen for it. */
+/** Describes a record. The subject's name is a link if it has a screen. */
 export function RecordSummary({ record }: { record: Shapes['AuditDto'] }) {
   const { command, subject } = record;
-  // A node of an older release tells only the summary.
+  // Older nodes return only the summary.
   const { sentence = { beforeName: `${record.summary} `, afterName: '' } }: Partial<typeof record> = record;
   const before = sentence.beforeName.replace(/^[a-z]/, (letter) => letter.toUpperCase());
   const after = sentence.afterName;
   const { name } = subject;
-  // The name of the user who logs in is shown as the actor already.
+  // The user who signed in is already shown as the actor.
   if (!name || command.startsWith('session.begin')) return <Summary title={before}>{before}</Summary>;
   return (
     <Summary title={before + name + after}>
@@ -28,9 +28,9 @@ export function RecordSummary({ record }: { record: Shapes['AuditDto'] }) {
   );
 }
 
-/** At most a few lines, with the whole text as a tooltip. */
+/** Clamped to a few lines, with the full text as a tooltip. */
 const Summary = ({ title, children }: { title: string; children: ReactNode }) => (
-  <span className="brief told" title={title}>
+  <span className="clamped summary" title={title}>
     <Written>{children}</Written>
   </span>
 );
@@ -78,7 +78,7 @@ function ToSubject({
 
 const mostPlaces = 3;
 
-/** The projects in which it was done, and their environments. */
+/** The projects and environments that a record affects. */
 export const RecordPlace = ({ subject: { places } }: { subject: Subject }) => (
   <>
     {places.slice(0, mostPlaces).map(({ projectId, projectName, environment }, at) => (

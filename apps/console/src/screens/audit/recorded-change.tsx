@@ -13,7 +13,7 @@ import { Written } from '../../ui/written-text';
 
 type Audited = Shapes['AuditDto'];
 
-/** Whether the values that a record has changed can still be read. */
+/** Whether the values that a record changed are still available. */
 export const hasValues = ({ outcome, subject, versionBefore, versionAfter }: Audited): boolean =>
   outcome === 'applied' &&
   (subject.type === 'changeset' ||
@@ -21,7 +21,7 @@ export const hasValues = ({ outcome, subject, versionBefore, versionAfter }: Aud
       ((subject.type === 'config' && subject.projectName !== null) ||
         (subject.type === 'schema' && subject.name !== null))));
 
-/** Which values a record has changed. */
+/** Shows the values that a record changed. */
 export function RecordedChange({ record }: { record: Audited }) {
   const { subject, command, versionBefore: before, versionAfter } = record;
   const { type, id, projectId } = subject;
@@ -40,7 +40,7 @@ interface Versions {
 const present = ({ before, after }: Versions): readonly number[] =>
   [before, after].filter((version) => version !== null);
 
-/** Combines several queries. There are data only when all of them have some. */
+/** Combines several queries. `data` is defined only once all of them have loaded. */
 const together = <Data,>(answers: readonly UseQueryResult<Data>[]) => {
   const data = answers.flatMap((answer) => answer.data ?? []);
   return {
@@ -75,7 +75,7 @@ function OfConfig({ projectId, configKey: key, before, after }: OfConfigProps) {
                 search={{ tab: 'history', from: before, to: after }}
                 underline="always"
               >
-                Side by side
+                View diff
               </TextLink>
             )}
           </>
@@ -128,7 +128,7 @@ function OfChangeset({ changesetId }: { changesetId: string }) {
   );
 }
 
-/** Lists the differences. A new or deleted document is one change. */
+/** Lists the differences. Creating or deleting a document counts as one change. */
 function changesOf(before: JsonText | undefined, after: JsonText | undefined) {
   const [was, is] = [before, after].map((content) => content && parseJson(content.text).root);
   if (was && is) return changesBetween(was, is);

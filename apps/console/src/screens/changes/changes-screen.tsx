@@ -17,27 +17,27 @@ import { PublishTogether } from './publish-together';
 import { UndoChangeset } from './undo-changeset';
 import { undoOf } from './undo-title';
 
-/** The drafts that are not published yet, and the configs that were published together. */
+/** Lists this tab's unpublished drafts and the project's published changesets. */
 export function ChangesScreen() {
   const { projectId } = useParams({ from: '/projects/$projectId/changes' });
   const drafts = useDrafts(projectId);
   const list = useInfiniteQuery(changesets(projectId));
   return (
-    <Screen title="Changes" about="Several configs can be published together: all of them at the same moment, or none.">
+    <Screen title="Drafts" about="Publish drafts of several configs atomically, as one changeset.">
       {drafts.length > 0 && <PublishTogether key={drafts.length} projectId={projectId} drafts={drafts} />}
       <Awaited answer={list}>
         {(found) =>
           found.length > 0 ? (
             <Stack gap="xs">
-              <Title order={2}>Published together</Title>
+              <Title order={2}>Published changesets</Title>
               <Changesets projectId={projectId} changesets={found} />
             </Stack>
           ) : (
             drafts.length === 0 && (
-              <Empty icon="changes" title="Nothing was published together yet">
-                <p>Edit several configs without publishing them. They are gathered here.</p>
+              <Empty icon="changes" title="No drafts">
+                <p>Edit configs without publishing them, and your drafts will appear here.</p>
                 <TextLink to="/projects/$projectId/configs" params={{ projectId }}>
-                  See the configs
+                  View configs
                 </TextLink>
               </Empty>
             )
@@ -57,19 +57,19 @@ interface ChangesetsProps {
 function Changesets({ projectId, changesets: found }: ChangesetsProps) {
   const { data: may } = useQuery(permissions(projectId));
   const [undone, setUndone] = useState<Shapes['ChangesetDto']>();
-  /** The names of changes that undid others. The node's titles for them use other words than this page. */
+  /** Titles for the changesets that undid others. The node's own titles for them use different wording. */
   const names = new Map(found.map(({ revertedBy, title }) => [revertedBy, undoOf(title)]));
   return (
     <>
       <table className="rows">
         <thead>
           <tr>
-            <th>What</th>
+            <th>Title</th>
             <th>Configs</th>
-            <th>Who</th>
+            <th>Author</th>
             <th>When</th>
             <th>
-              <span className="unseen">Actions</span>
+              <span className="sr-only">Actions</span>
             </th>
           </tr>
         </thead>
@@ -107,10 +107,10 @@ function Changesets({ projectId, changesets: found }: ChangesetsProps) {
                 <td data-label="By">
                   <Person id={createdBy} name={createdByName} />
                 </td>
-                <td className="least">
+                <td className="col-narrow">
                   <When time={createdAt} />
                 </td>
-                <td className="least">
+                <td className="col-narrow">
                   <Group justify="flex-end">
                     {revertedBy ? (
                       <span className="tag">undone</span>

@@ -6,8 +6,8 @@ interface Stored {
 }
 
 /**
- * The version that somebody has published since the base of a draft, if any. One that only has a new value of a secret has the
- * same text, so the draft still fits.
+ * The version published since a draft's base, if any. A version created only by rotating a secret has the same content,
+ * so it does not count.
  */
 export function newerVersion(
   baseVersion: number,

@@ -23,13 +23,13 @@ const place = (id: string, environment: string | null = null) => ({
   environment,
 });
 
-/** What the console has asked the node to write. */
+/** The bodies that the console has posted to this route. */
 const written = (kind = 'changesets'): readonly { readonly items: readonly WantedItem[] }[] =>
   jest.mocked(fetch).mock.calls.flatMap(([url, { method, body } = {}]) => {
     return method === 'POST' && String(url).endsWith(`/v1/${kind}`) ? [JSON.parse(String(body))] : [];
   });
 
-describe('changes that somebody may want', () => {
+describe('PublishItems', () => {
   afterEach(() => jest.restoreAllMocks());
 
   const refusal = { pointer: '/content/host', message: 'must match the pattern' };
@@ -70,16 +70,16 @@ describe('changes that somebody may want', () => {
     return { ...draw(dialog), closed };
   };
 
-  /** The button of this name, once it can be pressed. */
+  /** Waits for the button with this name to be enabled. */
   const ready = async (name: string): Promise<HTMLElement> => {
     const button = await screen.findByRole('button', { name });
     await waitFor(() => expect(button).toHaveProperty('disabled', false));
     return button;
   };
 
-  it('are published together, only those that are ticked, and never what a schema refuses', async () => {
+  it('publishes only the selected items, and never one that fails validation', async () => {
     const { user, closed } = open(false);
-    await screen.findByText('Choose at least one');
+    await screen.findByText('Select at least one config');
     // Production comes first.
     await screen.findByText('production');
     const [live, refused] = screen.getAllByRole('checkbox', { name: /^[ab]/ });
@@ -94,10 +94,10 @@ describe('changes that somebody may want', () => {
     expect(written()[0]?.items).toHaveLength(1);
   });
 
-  it('become a request if others have to approve one of them', async () => {
+  it('opens a change request if any item requires approval', async () => {
     const approval = { keyword: 'approval-required', message: 'needs an approval' };
     const { user } = open(true, [preview('shop', 'a'), preview('live', 'a', [approval]), preview('live', 'b')]);
-    await user.click(await ready('Ask for approval'));
+    await user.click(await ready('Request approval'));
     await waitFor(() => expect(written('requests')).toHaveLength(1));
     expect(written()).toEqual([]);
     expect(written('requests')).toMatchObject([
@@ -105,19 +105,19 @@ describe('changes that somebody may want', () => {
     ]);
   });
 
-  it('are all chosen where they belong together, until somebody leaves one out', async () => {
+  it('can start with every item selected, and deselect them all', async () => {
     const { user } = open(true);
     await screen.findByText('production');
     await screen.findByRole('button', { name: 'Replace in 2' });
     await user.click(screen.getByRole('checkbox', { name: '2 of 3 configs' }));
-    await screen.findByText('Choose at least one');
+    await screen.findByText('Select at least one config');
   });
 
-  it('say how many configs they delete, of those that are chosen', async () => {
+  it('shows how many of the selected configs will be deleted', async () => {
     const deleted = { ...preview('live', 'a'), operation: 'delete', changes: [] };
     const { user } = open(true, [preview('shop', 'a'), deleted]);
-    await screen.findByText('Deletes 1 config: services no longer find it.');
-    await user.click(screen.getByRole('checkbox', { name: /is deleted/ }));
+    await screen.findByText('Deletes 1 config. Services will no longer be able to read it.');
+    await user.click(screen.getByRole('checkbox', { name: /will be deleted/ }));
     await waitFor(() => expect(screen.queryByText(/^Deletes/)).toBeNull());
   });
 });

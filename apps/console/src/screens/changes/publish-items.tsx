@@ -23,27 +23,27 @@ import { requestedUndo } from './requested-undo';
 type Item = Shapes['DryRunItemDto'];
 type Named = Pick<Item, 'projectId' | 'key'>;
 
-/** Changes that the node proposes, with what each would do. */
+/** Changes proposed by the node, each with a dry-run preview. */
 export type Proposal = Shapes['ProposedChangesDto'];
 
 interface PublishItemsProps {
-  /** Names the proposal in the cache. */
+  /** The proposal's query key. */
   readonly name: QueryKey;
-  /** Called again when something has changed meanwhile. */
+  /** Fetches the proposal. Called again after a version conflict. */
   readonly propose: () => Promise<Proposal>;
-  /** What all of it is, for people. It also stands in the history, if nobody says why. */
+  /** The changeset title. Also used as the note if the user does not enter one. */
   readonly title: string;
-  /** What the button does, such as `Restore`. */
+  /** The button's verb, e.g. `Restore`. */
   readonly verb: string;
-  /** What can be undone from its message, such as `the restoration`. Without it nothing. */
+  /** Completes the notification's "Undo …" label, e.g. `restore`. If absent, there is no undo button. */
   readonly noun?: string;
-  /** What its message says afterwards of so many configs. */
+  /** Builds the success message from a config key or count. */
   readonly done: (what: string) => string;
-  /** Said instead of an empty list. */
+  /** Shown if there is nothing to change. */
   readonly nothing: string;
-  /** What people should know about the changes. */
+  /** Shown above the list. */
   readonly remark?: ReactNode;
-  /** Whether everything is chosen until somebody leaves out a part of it. */
+  /** Whether all items start out selected. */
   readonly isAllChosen: boolean;
   readonly onClose: () => void;
 }
@@ -52,12 +52,11 @@ const nameOf = ({ projectId, key }: Named): string => `${projectId} ${key}`;
 const what = (items: readonly Named[]): string =>
   items.length === 1 ? String(items[0]?.key) : `${items.length} configs`;
 
-/** Nobody reads more at once. */
 const atOnce = 50;
-/** Of the places in the last line. */
+/** How many projects the footer lists. */
 const mostPlaces = 3;
 
-/** Shows what changes of configs would do, in any projects, and publishes those that are chosen: all of them or none. */
+/** Previews config changes across projects, and publishes the selected ones atomically. */
 export function PublishItems({ name, propose, nothing, remark, ...props }: PublishItemsProps) {
   const answer = useQuery({
     queryKey: ['proposal', ...name],
@@ -75,7 +74,7 @@ export function PublishItems({ name, propose, nothing, remark, ...props }: Publi
           <Stack>
             {remark}
             {proposal.hasMore && (
-              <p>These are the first {proposal.items.length}. Publish them, then do the same again for the others.</p>
+              <p>Showing the first {proposal.items.length}. Publish these, then repeat for the rest.</p>
             )}
             <Choice {...props} proposal={proposal} onOutdated={() => void answer.refetch()} />
           </Stack>
@@ -100,7 +99,7 @@ function Choice({
   onOutdated,
   onClose,
 }: ChoiceProps) {
-  /** Those that are not as all others are at first. */
+  /** The items whose selection differs from the initial state. */
   const [turned, setTurned] = useState<ReadonlySet<string>>(new Set());
   const [note, setNote] = useState('');
   const [shown, setShown] = useState(atOnce);
@@ -120,7 +119,7 @@ function Choice({
     (one, other) => Number(inProduction(other)) - Number(inProduction(one)),
   );
   const changed = projectIds.filter((id) => chosen.some(({ projectId }) => projectId === id));
-  // Its rules are those that count: what others have to approve, or what services run.
+  // The project whose protection applies: one that requires approval, otherwise production first.
   const strictest = chosen.find(needsApproval)?.projectId ?? changed[0] ?? projectIds[0] ?? '';
   const names = new Set(chosen.map(nameOf));
   const wanted = () => ({
@@ -143,7 +142,7 @@ function Choice({
         const undo = () =>
           takeBack('id' in made ? [made.id] : [], {
             changes,
-            done: `${what(chosen)}: as it was before.`,
+            done: `Undid the change to ${what(chosen)}.`,
             wanted: (id) => requestedUndo(id, { title: `Undo: ${title}`, note: '' }),
           });
         tellDone(message, noun === undefined ? undefined : { label: `Undo ${noun}`, run: () => void undo() });
@@ -202,15 +201,17 @@ function Choice({
         isPublishing={publish.isPending}
         error={
           isOutdated
-            ? new Error('Some of this has changed since you saw it. Look again: this is how it is now.')
+            ? new Error(
+                'Some configs changed after you opened this preview. It has been refreshed, so review it again.',
+              )
             : publish.error
         }
         needsApproval={chosen.some(needsApproval)}
         hindrance={
           possible.length === 0
-            ? 'None of them can be changed'
+            ? 'None of these configs can be changed'
             : chosen.length === 0
-              ? 'Choose at least one'
+              ? 'Select at least one config'
               : undefined
         }
         disabled={chosen.length === 0}
@@ -221,7 +222,7 @@ function Choice({
         {changed.slice(0, mostPlaces).map((id) => (
           <Audience key={id} projectId={id} />
         ))}
-        {changed.length > mostPlaces && <span className="why">and {changed.length - mostPlaces} more projects</span>}
+        {changed.length > mostPlaces && <span className="hint">and {changed.length - mostPlaces} more projects</span>}
       </PublishWays>
     </>
   );

@@ -30,11 +30,11 @@ interface Sent {
   readonly emergency: string | undefined;
 }
 
-/** A config that was edited again meanwhile is still a draft. */
+/** Deletes the published drafts, except those that were edited again in the meantime. */
 const dropSent = (sent: readonly Draft[]): void =>
   sent.filter((draft) => draftOf(draft)?.text === draft.text).forEach(dropDraft);
 
-/** Shows what each draft changes, and publishes the chosen drafts together. */
+/** Shows each draft's changes, and publishes the selected drafts as one changeset. */
 export function PublishTogether({ projectId, drafts }: PublishTogetherProps) {
   const [left, setLeft] = useState<ReadonlySet<string>>(new Set());
   const [title, setTitle] = useState('');
@@ -43,7 +43,7 @@ export function PublishTogether({ projectId, drafts }: PublishTogetherProps) {
   const [note, setNote] = useState('');
   const bases = useQueries({ queries: drafts.map(({ key, baseVersion }) => revision(projectId, key, baseVersion)) });
   const present = useQueries({ queries: drafts.map(({ key }) => config(projectId, key)) });
-  /** For each draft, the version that somebody has published since its base, if any. */
+  /** For each draft, the version published since its base, if any. */
   const newer = drafts.map(({ baseVersion }, place) =>
     newerVersion(baseVersion, bases[place]?.data, present[place]?.data),
   );
@@ -65,8 +65,8 @@ export function PublishTogether({ projectId, drafts }: PublishTogetherProps) {
     {
       changes: [['project', projectId]],
       done: (_result, { sent }) =>
-        (sent.length === 1 ? `${sent[0]?.key} was published` : `${sent.length} configs published together`) +
-        (isBase ? ' in base. No environment has this yet.' : '.'),
+        (sent.length === 1 ? `Published ${sent[0]?.key}` : `Published ${sent.length} configs`) +
+        (isBase ? ' in base. Not promoted to any environment yet.' : '.'),
       onDone: (_result, { sent }) => dropSent(sent),
       isQuiet: true,
     },
@@ -79,7 +79,7 @@ export function PublishTogether({ projectId, drafts }: PublishTogetherProps) {
   return (
     <Paper withBorder p="md" component="form" onSubmit={(event: FormEvent) => event.preventDefault()}>
       <Stack>
-        <Title order={2}>Edited, not published</Title>
+        <Title order={2}>Unpublished drafts</Title>
         {drafts.map((draft, place) => {
           const { key, text } = draft;
           const before = bases[place]?.data && parseJson(bases[place].data.content.text).root;
@@ -99,19 +99,19 @@ export function PublishTogether({ projectId, drafts }: PublishTogetherProps) {
                 <ConfirmButton
                   label="Discard"
                   of={key}
-                  question="What you have edited there is lost."
+                  question="Your unpublished edits will be lost."
                   onConfirm={() => dropDraft(draft)}
                 />
               </Group>
               {newer[place] !== undefined && (
-                <span className="wrong">
-                  Version {newer[place]} was published meanwhile. Open the config, and merge.
+                <span className="error">
+                  Version {newer[place]} has been published since. Open the config to merge it.
                 </span>
               )}
               {after ? (
                 before && <ChangeList changes={changesBetween(before, after)} />
               ) : (
-                <span className="wrong">It is not JSON yet: {mistakes[0]?.message}</span>
+                <span className="error">Invalid JSON: {mistakes[0]?.message}</span>
               )}
             </Stack>
           );
@@ -119,16 +119,16 @@ export function PublishTogether({ projectId, drafts }: PublishTogetherProps) {
         <Group align="flex-start">
           <TextInput
             label="Title"
-            placeholder="What the change is about"
-            className="grows"
+            placeholder="Summarize the change"
+            className="grow"
             maxLength={200}
             value={title}
             onChange={(event) => setTitle(event.currentTarget.value)}
           />
           <TextInput
-            label="Why?"
+            label="Reason"
             placeholder="Optional"
-            className="grows"
+            className="grow"
             maxLength={500}
             value={note}
             onChange={(event) => setNote(event.currentTarget.value)}
@@ -136,15 +136,17 @@ export function PublishTogether({ projectId, drafts }: PublishTogetherProps) {
         </Group>
         <PublishWays
           projectId={projectId}
-          label={`Publish ${chosen.length > 1 ? `all ${chosen.length}` : 'it'}`}
+          label={`Publish ${chosen.length > 1 ? `all ${chosen.length}` : 'draft'}`}
           onPublish={(emergency) => publish.mutate({ sent: chosen, emergency })}
           isPublishing={publish.isPending}
           error={
             hasCode(publish.error, 'version-conflict')
-              ? new Error('Some of them were published by others meanwhile. Open those, and merge.')
+              ? new Error('Some of these configs have newer versions. Open them to merge.')
               : publish.error
           }
-          hindrance={chosen.length === 0 ? 'Choose at least one' : title.trim() === '' ? 'It needs a title' : undefined}
+          hindrance={
+            chosen.length === 0 ? 'Select at least one config' : title.trim() === '' ? 'Enter a title' : undefined
+          }
           wanted={() => changesetOf(chosen)}
           onAsked={() => dropSent(chosen)}
         />

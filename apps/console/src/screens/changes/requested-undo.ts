@@ -5,7 +5,7 @@ import { shortTitle } from '../../publishing/asked';
 
 type Item = Shapes['ChangesetDto']['items'][number];
 
-/** What brings one config back to the version before the changeset. */
+/** The item that returns one config to its state before the changeset. */
 async function undone({ projectId, key, operation, version, previousVersion }: Item): Promise<WantedItem> {
   const place = { projectId, key, expectedVersion: version };
   if (previousVersion === null || operation === 'create') return { ...place, operation: 'delete' };
@@ -13,7 +13,7 @@ async function undone({ projectId, key, operation, version, previousVersion }: I
   return { ...place, operation: operation === 'delete' ? 'create' : 'update', schemaId, content };
 }
 
-/** The undo of a changeset as a request. */
+/** Builds a change request that undoes a changeset. */
 export async function requestedUndo(
   changesetId: string,
   { title, note }: { readonly title: string; readonly note: string },

@@ -20,7 +20,7 @@ interface UndoChangesetProps {
 
 const route = '/v1/changesets/{changesetId}/revert';
 
-/** Shows what would change if the whole changeset was undone, and undoes it. */
+/** Previews and undoes a whole changeset. */
 export function UndoChangeset({ projectId, changeset: { id: changesetId, title }, onClose }: UndoChangesetProps) {
   const [note, setNote] = useState('');
   const path = { changesetId };
@@ -40,7 +40,7 @@ export function UndoChangeset({ projectId, changeset: { id: changesetId, title }
     },
     {
       changes: [['project', projectId], ['changeset', changesetId], ['activity']],
-      done: () => `${title} was undone.`,
+      done: () => `Undid “${title}”.`,
       onDone: onClose,
       isQuiet: true,
     },
@@ -48,7 +48,7 @@ export function UndoChangeset({ projectId, changeset: { id: changesetId, title }
   return (
     <Modal opened onClose={onClose} size="lg" title={`Undo ${title}`}>
       <Stack>
-        <Text>All of its configs become as they were before it, at the same moment:</Text>
+        <Text>All of its configs will be reverted atomically:</Text>
         <Awaited answer={preview}>
           {({ items }) =>
             items.map((item) => (

@@ -1,6 +1,6 @@
 const [undo, redo] = ['Undo: ', 'Redo: '];
 
-/** What a change is called that takes back the one of this title, also if that took back another. */
+/** The title for undoing a change. Undoing an undo is a redo. */
 export function undoOf(title: string): string {
   if (title.startsWith(undo)) return redo + title.slice(undo.length);
   return undo + (title.startsWith(redo) ? title.slice(redo.length) : title);

@@ -8,7 +8,7 @@ import { Screen } from '../../ui/screen';
 import { Written } from '../../ui/written-text';
 
 /**
- * The leader hears from every member several times a second. One that is silent for longer than this does not answer.
+ * The leader hears from every node several times a second. A node that is silent for longer than this is unreachable.
  */
 const silentMs = 5_000;
 
@@ -18,14 +18,14 @@ export function ClusterScreen() {
   const { data: self } = useQuery(me());
   const lead = useChange(
     (to: string, header) => dataOf(api.POST('/v1/cluster/leader/transfer', { params: { header }, body: { to } })),
-    { changes: [['cluster']], done: ({ leaderId }) => `${leaderId ?? 'Nobody'} leads now.` },
+    { changes: [['cluster']], done: ({ leaderId }) => `${leaderId ?? 'No node'} is now the leader.` },
   );
   return (
     <Screen
       title="Cluster"
       about={
         data &&
-        `You are at ${data.nodeId}. ${data.leaderId === data.nodeId ? 'It' : (data.leaderId ?? 'Nobody')} leads. The cluster has ${data.members.length} ${data.members.length === 1 ? 'member' : 'members'}.`
+        `Connected to ${data.nodeId}. Leader: ${data.leaderId === data.nodeId ? 'this node' : (data.leaderId ?? 'none')}. The cluster has ${data.members.length} ${data.members.length === 1 ? 'node' : 'nodes'}.`
       }
     >
       <Awaited answer={node}>
@@ -35,10 +35,10 @@ export function ClusterScreen() {
               <tr>
                 <th>Node</th>
                 <th>Role</th>
-                <th>State</th>
-                <th>Release</th>
+                <th>Status</th>
+                <th>Version</th>
                 <th>
-                  <span className="unseen">Actions</span>
+                  <span className="sr-only">Actions</span>
                 </th>
               </tr>
             </thead>
@@ -56,29 +56,29 @@ export function ClusterScreen() {
                         <Written isCode>{apiAddress}</Written>
                       </div>
                     </td>
-                    <td className="least">
+                    <td className="col-narrow">
                       <span className="tag">{isLeader ? 'leader' : role}</span>
                     </td>
                     <td>
                       {isSilent && !isLeader ? (
-                        <span className="tag" data-is="wrong">
-                          does not answer
+                        <span className="tag" data-is="error">
+                          unreachable
                         </span>
                       ) : behind > 100 ? (
                         `${behind.toLocaleString('en')} entries behind`
                       ) : (
-                        'in touch'
+                        'healthy'
                       )}
                     </td>
-                    <td className="least" data-label="Release">
+                    <td className="col-narrow" data-label="Version">
                       {version}
                     </td>
-                    <td className="least">
+                    <td className="col-narrow">
                       {self?.isAdmin && !isLeader && !isSilent && role === 'voter' && (
                         <ConfirmButton
                           label="Make leader"
                           of={id}
-                          question="Changes wait for a moment, then go on."
+                          question="Writes pause briefly while leadership is transferred."
                           onConfirm={() => lead.mutate(id)}
                         />
                       )}

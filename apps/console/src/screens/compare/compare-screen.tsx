@@ -15,7 +15,7 @@ import { hoursAgo, sidesOf, usualMoments } from './compare-sides';
 import { Differences } from './differences';
 import './compare.css';
 
-/** Two environments, two projects, or one of them now and at an earlier moment. */
+/** Compares two environments or projects, or one of them with an earlier point in time. */
 export function CompareScreen() {
   const { projectId } = useParams({ from: '/projects/$projectId/compare' });
   const search = useSearch({ from: '/projects/$projectId/compare' });
@@ -27,7 +27,7 @@ export function CompareScreen() {
   const places = usePlaces(family ? [left, right] : []);
   if (!family) return <Skeleton h={240} />;
   const at = left === right ? (search.at ?? yesterday) : undefined;
-  // The URL follows the field with a delay. Any other time in it, such as from a button, replaces what was typed.
+  // The URL lags behind the input. Any other time in the URL, e.g. from a preset button, replaces the typed text.
   const field = typed?.urlTimes.includes(at) ? typed.value : toField(at ?? null);
   const isValid = fieldError(field) === undefined;
   const isAhead = at !== undefined && Date.parse(at) > Date.now();
@@ -40,14 +40,17 @@ export function CompareScreen() {
     });
   const [one, other] = [places.get(left), places.get(right)];
   return (
-    <Screen title="Compare" about="Shows only what differs. Choose the same place twice to see what has changed there.">
+    <Screen
+      title="Compare"
+      about="Shows only the differences. Select the same environment on both sides to compare it with an earlier point in time."
+    >
       <div className="compared-sides">
         <PlaceChoice label="Left" family={family} value={left} onChange={(id) => go({ left: id })} />
         <ActionIcon
           variant="default"
           size={36}
-          aria-label="Swap the sides"
-          title="Swap the sides"
+          aria-label="Swap sides"
+          title="Swap sides"
           disabled={left === right}
           onClick={() => go({ left: right, right: left })}
         >
@@ -58,7 +61,7 @@ export function CompareScreen() {
       {at !== undefined && (
         <Group align="flex-end" gap="xs">
           <DateTimeInput
-            label="Left as it was at"
+            label="Left side as of"
             max={toField(new Date().toISOString())}
             isClearable={false}
             error={isAhead}
@@ -78,8 +81,8 @@ export function CompareScreen() {
         </Group>
       )}
       {isAhead && (
-        <p className="wrong" role="alert">
-          This moment is in the future.
+        <p className="error" role="alert">
+          This time is in the future.
         </p>
       )}
       {one && other && isValid && !isAhead && (
@@ -96,7 +99,7 @@ interface PlaceChoiceProps {
   readonly onChange: (projectId: string) => void;
 }
 
-/** The environments of this project come first, then other projects. */
+/** Lists this project's environments first, then other projects. */
 function PlaceChoice({ label, family: { here, parent, all }, value, onChange }: PlaceChoiceProps) {
   const { data: every = [] } = useInfiniteQuery(projects());
   const own = all.map(({ id, name, environment }) => ({ value: id, label: environment ?? `${name} (base)` }));
@@ -113,7 +116,7 @@ function PlaceChoice({ label, family: { here, parent, all }, value, onChange }: 
       label={label}
       searchable
       allowDeselect={false}
-      nothingFoundMessage="No project matches"
+      nothingFoundMessage="No matching projects"
       data={[
         { group: (parent ?? here).name, items: own },
         ...(elsewhere.length > 0 ? [{ group: 'Other projects', items: elsewhere }] : []),

@@ -8,7 +8,7 @@ const [base, staging, production] = ['base', 'staging', 'production'].map((id) =
 ];
 const all = [base, staging, production];
 
-describe('what is compared before anybody has chosen', () => {
+describe('the sides of a comparison', () => {
   it.each([
     [base, all, 'staging', 'production'],
     [staging, all, 'staging', 'production'],
@@ -16,11 +16,11 @@ describe('what is compared before anybody has chosen', () => {
     [base, [base, staging], 'base', 'staging'],
     [staging, [base, staging], 'base', 'staging'],
     [base, [base], 'base', 'base'],
-  ])('in %j of %j', (here, places, left, right) => {
+  ])('have a default for %j among %j', (here, places, left, right) => {
     expect(sidesOf({ here, all: places }, {})).toEqual({ left, right });
   });
 
-  it('is what the address says, if it does', () => {
+  it('come from the URL if it specifies them', () => {
     expect(sidesOf({ here: base, all }, { left: 'other' })).toEqual({ left: 'other', right: 'base' });
     expect(sidesOf({ here: base, all }, { left: 'a', right: 'b' })).toEqual({ left: 'a', right: 'b' });
   });

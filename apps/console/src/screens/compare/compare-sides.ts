@@ -3,7 +3,7 @@ import type { Family } from '../../shell/family';
 export interface CompareSearch {
   readonly left?: string;
   readonly right?: string;
-  /** The moment of the left side, if both are the same place. */
+  /** The point in time of the left side, if both sides are the same project. */
   readonly at?: string;
 }
 
@@ -14,7 +14,7 @@ export interface Sides {
 
 const hourMs = 3_600_000;
 
-/** Moments that people ask for most, in hours before now. */
+/** Presets, in hours before now. */
 export const usualMoments = [
   [1, 'An hour ago'],
   [24, 'Yesterday'],
@@ -23,7 +23,7 @@ export const usualMoments = [
 
 export const hoursAgo = (hours: number, now = Date.now()): string => new Date(now - hours * hourMs).toISOString();
 
-/** What somebody wants to compare before they have chosen anything: the step on the way to production that comes next. */
+/** The sides to compare. The default is the next promotion step towards production. */
 export function sidesOf({ here, all }: Pick<Family, 'here' | 'all'>, { left, right }: CompareSearch): Sides {
   const place = all.findIndex(({ id }) => id === here.id);
   const next = Math.min(place > 0 ? place + 1 : all.length - 1, all.length - 1);

@@ -7,7 +7,7 @@ import type { Project } from '../../shell/family';
 import { ComparedConfig } from './compared-config';
 import { canArrive } from './compared-values';
 
-it('counts combined overrides, and does not take every value for an override', async () => {
+it('shows the count of combined overrides, and does not mark every value as an override', async () => {
   const side = { version: 1, schema: { id: 'any' } };
   const config = {
     key: 'app',
@@ -25,6 +25,6 @@ it('counts combined overrides, and does not take every value for an override', a
     </RouterContextProvider>,
   );
   await screen.findByText('5000 overrides, too many to list');
-  expect(screen.queryByText(/stays in/)).toBeNull();
+  expect(screen.queryByText(/overridden in/)).toBeNull();
   expect(canArrive(config)).toBe(true);
 });

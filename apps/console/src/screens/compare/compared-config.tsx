@@ -15,9 +15,9 @@ interface ComparedConfigProps {
   readonly config: Compared;
   readonly left: Project;
   readonly right: Project;
-  /** Whether it matters what stays where it is: between environments of one project. */
+  /** Whether to show overrides, which only make sense between environments of one project. */
   readonly hasOwn: boolean;
-  /** Undefined where nothing can be chosen. */
+  /** Undefined if the config cannot be selected. */
   readonly isChosen: boolean | undefined;
   readonly onChoose: (key: string, isChosen: boolean) => void;
 }
@@ -25,7 +25,7 @@ interface ComparedConfigProps {
 const atFirst = 8;
 const longest = 200;
 
-/** The values of one config in which two places differ. Memoised, because a choice changes one of many. */
+/** The differing values of one config. Memoized, because selecting a config affects only one of many rows. */
 export const ComparedConfig = memo(({ config, left, right, hasOwn, isChosen, onChoose }: ComparedConfigProps) => {
   const { key } = config;
   const values = valuesOf(config);
@@ -94,15 +94,20 @@ export const ComparedConfig = memo(({ config, left, right, hasOwn, isChosen, onC
   );
 });
 
-/** Both may be true: an environment can be older, and have values of its own. */
+/** Both tags can apply: an environment can be behind base and also have overrides. */
 function Side({ side, hasOwn }: { side: Compared['left']; hasOwn: boolean }) {
-  if (!side) return <span className="missing">not there</span>;
+  if (!side) return <span className="missing">missing</span>;
   const own = hasOwn ? (side.ownValues?.length ?? 0) : 0;
   const combined = side.ownValuesCombined;
   return (
     <>
-      <span className="why">version {side.version}</span> {hasOwn && side.isOlder && <span className="tag">older</span>}{' '}
-      {own > 0 && <span className="tag">{combined ? unlistedOverrides(combined) : `${own} of its own`}</span>}
+      <span className="hint">version {side.version}</span>{' '}
+      {hasOwn && side.isOlder && <span className="tag">behind base</span>}{' '}
+      {own > 0 && (
+        <span className="tag">
+          {combined ? unlistedOverrides(combined) : `${own} ${own === 1 ? 'override' : 'overrides'}`}
+        </span>
+      )}
     </>
   );
 }
@@ -117,10 +122,10 @@ function shortened(value: SideBySide): SideBySide {
 }
 
 const Value = ({ text }: { text: SideBySide['left'] }) =>
-  text === undefined ? <span className="missing">no value</span> : <Written isCode>{text}</Written>;
+  text === undefined ? <span className="missing">not set</span> : <Written isCode>{text}</Written>;
 
 const Stays = ({ place }: { place: Project }) => (
   <span className="stays">
-    stays in <Written>{environmentOf(place)}</Written>
+    overridden in <Written>{environmentOf(place)}</Written>
   </span>
 );

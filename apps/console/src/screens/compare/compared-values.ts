@@ -2,10 +2,10 @@ import type { Compared } from '../../api/comparison';
 import { changesBetween } from '../../json/json-changes';
 import { kindOf, parseJson } from '../../json/json-tree';
 
-/** A value of a config on both sides, as JSON. A missing text stands for no value. */
+/** One value of a config on both sides, as JSON. An absent side has no value. */
 export interface SideBySide {
   readonly pointer: string;
-  /** Which parts of the pointer are positions in lists. */
+  /** Which segments of the pointer are array indexes. */
   readonly positions?: readonly number[] | undefined;
   readonly left?: string | undefined;
   readonly right?: string | undefined;
@@ -13,7 +13,7 @@ export interface SideBySide {
 
 const nothing = parseJson('{}').root;
 
-/** Of a config that only one side has, each member is a value of its own, which is easier to read. */
+/** The differing values. A config that exists on only one side is listed field by field, which is easier to read. */
 export function valuesOf({ changes }: Pick<Compared, 'changes'>): readonly SideBySide[] {
   const [only] = changes;
   const [left, right] = [only?.before?.text, only?.after?.text];
@@ -33,14 +33,14 @@ export function valuesOf({ changes }: Pick<Compared, 'changes'>): readonly SideB
 type Side = Compared['left'];
 
 /**
- * Whether a value is known to belong to this place alone: a promotion neither takes it along nor changes it. Combined
- * overrides do not say which values they are.
+ * Whether a value is known to be an override, which a promotion neither copies nor changes. Combined overrides do not
+ * identify their values.
  */
 export const isOwn = (side: Side, pointer: string): boolean =>
   side?.ownValuesCombined === undefined &&
   (side?.ownValues?.some((own) => `${pointer}/`.startsWith(`${own}/`)) ?? false);
 
-/** Whether a promotion from left to right would bring anything. */
+/** Whether promoting from left to right would change anything. */
 export function canArrive({ left, right, changes }: Compared): boolean {
   if (!left) return right?.baseVersion !== undefined && right.ownValues?.length === 0;
   if (right && left.schema.id !== right.schema.id) return true;

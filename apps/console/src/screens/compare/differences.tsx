@@ -24,17 +24,17 @@ interface DifferencesProps {
   readonly family: Family;
   readonly left: Place;
   readonly right: Place;
-  /** Of the left side, if both are the same place. */
+  /** The point in time of the left side, if both sides are the same project. */
   readonly at: string | undefined;
 }
 
-/** What differs between two places, config by config. What the right one can get from the left one can be chosen. */
+/** Lists the differences config by config. Configs that can be promoted or restored are selectable. */
 export function Differences({ family, left: leftPlace, right: rightPlace, at }: DifferencesProps) {
   const [left, right] = [leftPlace.project, rightPlace.project];
   const list = useInfiniteQuery(comparison(at === undefined ? left.id : `${left.id}@${at}`, right.id));
   const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set());
   const [isOpen, dialog] = useDisclosure();
-  /** Environments of one project are known by their colours, others also by the names of their projects. */
+  /** Environments of one project are identified by their badges; anything else also needs the project name. */
   const isOfOne = [left, right].every((side) => family.all.some(({ id }) => id === side.id));
   const isTarget = useTargets(family).some(({ id }) => id === right.id);
   const { data: may } = useQuery({ ...permissions(right.id), enabled: at !== undefined });
@@ -53,8 +53,8 @@ export function Differences({ family, left: leftPlace, right: rightPlace, at }: 
       <Awaited answer={list} height={240}>
         {(found) =>
           found.length === 0 ? (
-            <Empty icon="check" title="Nothing differs">
-              {at === undefined ? 'Both have the same values.' : 'Nothing has changed since then.'}
+            <Empty icon="check" title="No differences">
+              {at === undefined ? 'Both sides have the same values.' : 'Nothing has changed since then.'}
             </Empty>
           ) : (
             <table className="sides">
@@ -63,7 +63,7 @@ export function Differences({ family, left: leftPlace, right: rightPlace, at }: 
                   <th>
                     {possible.length > 1 && (
                       <Checkbox
-                        label={`${keys.length} of ${possible.length} chosen`}
+                        label={`${keys.length} of ${possible.length} selected`}
                         checked={keys.length === possible.length}
                         indeterminate={keys.length > 0 && keys.length < possible.length}
                         onChange={({ currentTarget }) => setChosen(new Set(currentTarget.checked ? possible : []))}
@@ -103,7 +103,7 @@ export function Differences({ family, left: leftPlace, right: rightPlace, at }: 
       {keys.length > 0 && (
         <div className="below">
           <div className="edit-bar">
-            <span className="rest">{keys.length} chosen</span>
+            <span className="rest">{keys.length} selected</span>
             <Button onClick={dialog.open} maw="100%">
               {at === undefined ? `Promote ${keys.length} to ${environmentOf(right)}` : `Restore ${keys.length}`}
             </Button>

@@ -11,7 +11,7 @@ interface RestoreDialogProps {
 
 const moment = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'short' });
 
-/** Brings configs back to what they were at a moment. */
+/** Restores configs to a point in time. */
 export function RestoreDialog({ projectId, at, keys, onClose }: RestoreDialogProps) {
   const time = moment.format(new Date(at));
   const propose = () =>
@@ -31,12 +31,12 @@ export function RestoreDialog({ projectId, at, keys, onClose }: RestoreDialogPro
       <PublishItems
         name={['restoration', projectId, at, keys]}
         propose={propose}
-        title={`As it was at ${time}`}
+        title={`Restore to ${time}`}
         verb="Restore"
-        noun="the restoration"
-        done={(what) => `${what}: as it was at ${time}.`}
-        nothing="Everything is as it was then."
-        remark={<p>As it was at {time}:</p>}
+        noun="restore"
+        done={(what) => `Restored ${what} to ${time}.`}
+        nothing="Nothing has changed since then."
+        remark={<p>Restoring to {time}:</p>}
         isAllChosen
         onClose={onClose}
       />

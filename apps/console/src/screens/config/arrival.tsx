@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { instances } from '../../api/queries';
 import { instancesRun, Runners } from '../../shell/audience';
 
-/** How many of the connected instances report that they have applied a change. */
+/** Shows how many connected instances have applied a change. */
 export function Arrival({ projectId, index }: { projectId: string; index: number }) {
   const { data } = useQuery({
     ...instances(projectId),

@@ -23,12 +23,12 @@ interface BringBackProps {
   readonly onClose: () => void;
 }
 
-/** Shows what would change if an earlier version came back, and publishes it. The user's draft stays as it is. */
+/** Previews and publishes a rollback to an earlier version. The user's draft is not affected. */
 export function BringBack({ current, editing, version, onClose }: BringBackProps) {
   const { projectId, key } = current;
   const wanted = useQuery(revision(projectId, key, version));
   return (
-    <Modal opened onClose={onClose} size="xl" title={`Bring back version ${version} of ${key}`}>
+    <Modal opened onClose={onClose} size="xl" title={`Roll back ${key} to version ${version}`}>
       <Awaited answer={wanted}>
         {(earlier) => <Preview current={current} editing={editing} earlier={earlier} onClose={onClose} />}
       </Awaited>
@@ -46,7 +46,7 @@ function Preview({ current, editing, earlier, onClose }: PreviewProps) {
   const isEdited = useSubject(editing.document.view).text !== useSubject(editing.base).text;
   const [before, after] = [baseOf(current), baseOf(earlier)];
   const present = schemaOf(current);
-  // If an earlier schema comes back, it does so in its current version.
+  // A rollback to an earlier schema uses that schema's latest version.
   const past = { ...schemaOf(earlier), version: rules?.version ?? earlier.schemaVersion };
   const bringsSchema = may?.permissions.includes('config.rollback') ?? false;
   const changes = changesBetween(before.root, after.root);
@@ -63,7 +63,7 @@ function Preview({ current, editing, earlier, onClose }: PreviewProps) {
   return (
     <Stack>
       {isSame ? (
-        <Text>It is the same as the present version.</Text>
+        <Text>This version is identical to the current one.</Text>
       ) : (
         <>
           <ChangeList changes={changes} schemas={bringsSchema ? [present, past] : undefined} />
@@ -76,11 +76,11 @@ function Preview({ current, editing, earlier, onClose }: PreviewProps) {
       )}
       {!bringsSchema && present.id !== past.id && (
         <Text>
-          It had the schema <Written>{past.name ?? 'that is deleted now'}</Written>, which only administrators can bring
-          back. Its values are checked by the present one.
+          This version used the schema <Written>{past.name ?? '(deleted)'}</Written>. Only administrators can roll back
+          the schema, so the values are validated against the current one.
         </Text>
       )}
-      {isEdited && <Text>What you have edited and not published stays as it is.</Text>}
+      {isEdited && <Text>Your unpublished draft is not affected.</Text>}
       {!isSame && <NoteInput value={note} onChange={setNote} isFirst />}
       <PublishWays
         projectId={projectId}
@@ -89,7 +89,9 @@ function Preview({ current, editing, earlier, onClose }: PreviewProps) {
         isPublishing={publish.isPending}
         error={publish.error}
         disabled={isSame || may === undefined}
-        wanted={() => requestedText(current, current.version, wanted, `${current.key} as in version ${after.version}`)}
+        wanted={() =>
+          requestedText(current, current.version, wanted, `Roll back ${current.key} to version ${after.version}`)
+        }
         onAsked={onClose}
         onBack={onClose}
       />

@@ -35,7 +35,7 @@ export function ChangeSchema(props: ChangeSchemaProps) {
   );
 }
 
-/** Publishes the edited text together with another schema, because often neither would be valid without the other. */
+/** Publishes the draft together with the new schema, because often neither is valid without the other. */
 function Dialog({ current, editing, onClose }: ChangeSchemaProps & { readonly onClose: () => void }) {
   const { projectId } = current;
   const { text, parsed } = useSubject(editing.document.view);
@@ -57,7 +57,11 @@ function Dialog({ current, editing, onClose }: ChangeSchemaProps & { readonly on
     },
   });
   const hindrance =
-    schemaId === null ? 'Choose a schema' : schemaId === current.schemaId ? 'It has this schema already' : undefined;
+    schemaId === null
+      ? 'Select a schema'
+      : schemaId === current.schemaId
+        ? 'The config already uses this schema'
+        : undefined;
   const isChecked = verdict.fetchStatus === 'idle';
   return (
     <Modal opened onClose={onClose} title={`Change the schema of ${current.key}`} size="lg">
@@ -65,19 +69,19 @@ function Dialog({ current, editing, onClose }: ChangeSchemaProps & { readonly on
         <SchemaChoice projectId={projectId} value={schemaId} onChange={setSchemaId} />
         {text !== base.text && (
           <>
-            <Text>What you have edited is published with it:</Text>
-            <Difference before={base.text} after={text} labels={[`Version ${base.version}`, 'Your text']} />
+            <Text>Your draft will be published with it:</Text>
+            <Difference before={base.text} after={text} labels={[`Version ${base.version}`, 'Your draft']} />
           </>
         )}
-        {!parsed.root && <Trouble error={new Error('The text is not JSON. Mend it first.')} />}
+        {!parsed.root && <Trouble error={new Error('Your draft is not valid JSON. Fix it first.')} />}
         {schemaId !== null && parsed.root && (
           <Awaited answer={verdict} height={24}>
             {(errors) =>
               errors.length === 0 ? (
-                <Text role="status">The values are valid by this schema.</Text>
+                <Text role="status">The values match this schema.</Text>
               ) : (
                 <div role="status">
-                  <p className="wrong">By this schema the values are not valid. Change them in the form or as JSON:</p>
+                  <p className="error">The values do not match this schema. Fix them in the form or the JSON editor:</p>
                   <ul className="changes">
                     {errors.map(({ pointer, message }) => (
                       <li key={pointer + message}>
@@ -100,7 +104,7 @@ function Dialog({ current, editing, onClose }: ChangeSchemaProps & { readonly on
           hindrance={hindrance}
           disabled={verdict.data?.length !== 0}
           isChecked={isChecked}
-          wanted={() => requestedText(current, base.version, wanted, `${current.key}: another schema`)}
+          wanted={() => requestedText(current, base.version, wanted, `Change the schema of ${current.key}`)}
           onAsked={() => {
             editing.discard();
             onClose();

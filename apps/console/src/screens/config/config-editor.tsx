@@ -53,7 +53,7 @@ export function ConfigEditor({ current, editing, onMakeRules }: ConfigEditorProp
   const { data: may } = useQuery(permissions(projectId));
   const mayCreateRules = useSchemaRights().mayChange(useOwnerFor(projectId));
   const state = useEditing(current, editing);
-  // Asked for already here, so that nobody waits for it in a dialog.
+  // Prefetch these, so that the publish dialog does not have to wait for them.
   useIsAudienceKnown(projectId);
   useProtection(projectId);
   const [isReviewing, review] = useDisclosure();
@@ -111,9 +111,9 @@ export function ConfigEditor({ current, editing, onMakeRules }: ConfigEditorProp
         <Tabs.Panel value="form" onKeyDown={isReadOnly ? undefined : undoKeys(editing.document)}>
           {!state.root ? (
             <Text>
-              The text is not JSON: {state.errors[0]?.message}.{' '}
+              Invalid JSON: {state.errors[0]?.message}.{' '}
               <Anchor component="button" type="button" onClick={goToError}>
-                Go to the place
+                Go to error
               </Anchor>
             </Text>
           ) : (

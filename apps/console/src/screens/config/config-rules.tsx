@@ -10,11 +10,11 @@ interface ConfigRulesProps {
   readonly onClose: () => void;
 }
 
-/** Makes rules from the values of a config that has none, and publishes it with them. */
+/** Generates a schema from the values of a config that has none, and publishes the config with it. */
 export function ConfigRules(props: ConfigRulesProps) {
   const { current, editing } = props;
   const { projectId, key } = current;
-  // Read only once, so that exactly what the user has seen is published.
+  // Captured once, so that exactly what the user saw is published.
   const [{ text, values, base }] = useState(() => {
     const { text: present, parsed } = editing.document.view.get();
     const published = editing.base.get();
@@ -26,7 +26,7 @@ export function ConfigRules(props: ConfigRulesProps) {
       name={key}
       place={{ projectId: `rules of ${projectId}`, key }}
       values={values}
-      about="Change what is not right. From then on, they refuse values of another kind."
+      about="Review the generated schema. Once it is published, values of another type are rejected."
     >
       {(rules) => <PublishRules {...props} rules={rules} text={text} base={base} />}
     </RulesFromValues>

@@ -19,7 +19,7 @@ const ConfigRules = lazy(() => import('./config-rules').then((loaded) => ({ defa
 
 export function ConfigScreen() {
   const { projectId, key } = useParams({ from: '/projects/$projectId/configs/$key' });
-  // The router reuses this component for the next config. The key gives each config a state of its own.
+  // The router reuses this component across configs. The React key resets its state.
   return <OneConfig key={`${projectId} ${key}`} place={{ projectId, key }} />;
 }
 
@@ -53,7 +53,7 @@ function OneConfig({ place }: { place: Place }) {
     return (
       <>
         <Trouble
-          title={`Version ${draft?.baseVersion}, on which your draft was written, cannot be read`}
+          title={`Cannot load version ${draft?.baseVersion}, which your draft is based on`}
           error={opening.error}
           onRetry={opening.retry}
         />
@@ -71,7 +71,7 @@ interface DeletableProps {
   readonly children: ReactNode;
 }
 
-/** The editor of a deleted config stays only for what somebody has typed there. Others can bring the config back. */
+/** Keeps the editor of a deleted config open only if there is a draft. Otherwise offers to restore the config. */
 function Deletable({ place, editing, isDeleted, children }: DeletableProps) {
   useSubject(editing.document.view);
   if (isDeleted && editing.changes()?.length === 0) return <MissingConfig place={place}>{null}</MissingConfig>;
@@ -79,7 +79,7 @@ function Deletable({ place, editing, isDeleted, children }: DeletableProps) {
     <>
       {isDeleted && (
         <Alert color="orange" icon={<Icon name="alert" />} role="alert" title="This config was deleted" mb="md">
-          Your text is untouched, but it cannot be published here any more. Copy what you need.
+          Your draft is intact, but it can no longer be published here. Copy anything you need.
         </Alert>
       )}
       {children}

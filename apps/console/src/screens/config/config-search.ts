@@ -1,10 +1,10 @@
 const tabs = ['form', 'json', 'history', 'used-by'] as const;
 export type ConfigTab = (typeof tabs)[number];
 
-/** Which view of the config is shown. It is part of the address. */
+/** The URL search parameters of the config screen. */
 export interface ConfigSearch {
   readonly tab?: ConfigTab;
-  /** Versions that are compared. */
+  /** The versions to compare. */
   readonly from?: number;
   readonly to?: number;
 }

@@ -16,7 +16,7 @@ interface DeleteConfigProps {
   readonly editing: ConfigEditing;
 }
 
-/** Deletes a config, but only if it still has the version that the user has seen. */
+/** Deletes a config, but only if it is still at the version that the user saw. */
 export function DeleteConfig({ current, editing }: DeleteConfigProps) {
   const { projectId, key, version } = current;
   const navigate = useNavigate();
@@ -35,10 +35,10 @@ export function DeleteConfig({ current, editing }: DeleteConfigProps) {
         void navigate({ to: '/projects/$projectId/configs', params: { projectId } });
         const undo = (): void =>
           void createAgain(current).then(
-            () => tellDone(`${key} is there again.`),
+            () => tellDone(`Restored ${key}.`),
             (error: unknown) => tellRefusal(error, () => requestedAgain(current)),
           );
-        tellDone(`${key} was deleted.`, { label: 'Undo the deletion', run: undo });
+        tellDone(`Deleted ${key}.`, { label: 'Undo delete', run: undo });
       },
     },
   );

@@ -14,18 +14,18 @@ interface EditBarProps {
   readonly editing: ConfigEditing;
   readonly state: EditingState;
   readonly isReadOnly: boolean;
-  /** Why it cannot be published now. */
+  /** Why publishing is currently disabled. */
   readonly hindrance: string | undefined;
-  /** Whether the review opens as soon as the text is checked. */
+  /** Whether the review will open as soon as validation finishes. */
   readonly isWaiting: boolean;
   readonly onReview: () => void;
-  /** Goes to the first error. */
+  /** Jumps to the first error. */
   readonly onError: () => void;
 }
 
 const countOf = (count: number, one: string): string => `${count} ${one}${count === 1 ? '' : 's'}`;
 
-/** Shows the number of changes and errors, and leads to the review. */
+/** Shows the number of changes and errors, and opens the review. */
 export function EditBar({ editing, state, isReadOnly, hindrance, isWaiting, onReview, onError }: EditBarProps) {
   const { projectId } = useParams({ from: '/projects/$projectId/configs/$key' });
   const isKept = useSubject(editing.isKept);
@@ -35,51 +35,51 @@ export function EditBar({ editing, state, isReadOnly, hindrance, isWaiting, onRe
   if (isReadOnly)
     return (
       <div className="edit-bar" role="status">
-        You can look at this config. To change it, you need the role editor.
+        You have read-only access. Editing requires the editor role.
       </div>
     );
   const isUnchanged = changes?.length === 0;
-  // Without changes, the hindrance is shown in place of their number.
+  // If there are no changes, the reason is shown in place of the change count.
   const isTold = hindrance !== undefined && !isUnchanged;
   return (
     <div className="edit-bar">
       <Group gap={4} wrap="nowrap">
-        <Tooltip label="Undo an edit (Ctrl+Z)">
+        <Tooltip label="Undo edit (Ctrl+Z)">
           <ActionIcon
             variant="subtle"
             color="gray"
             size="lg"
             onClick={undo}
             disabled={!view.canUndo}
-            aria-label="Undo an edit"
+            aria-label="Undo edit"
           >
             <Icon name="undo" />
           </ActionIcon>
         </Tooltip>
-        <Tooltip label="Redo an edit (Ctrl+Shift+Z)">
+        <Tooltip label="Redo edit (Ctrl+Shift+Z)">
           <ActionIcon
             variant="subtle"
             color="gray"
             size="lg"
             onClick={redo}
             disabled={!view.canRedo}
-            aria-label="Redo an edit"
+            aria-label="Redo edit"
           >
             <Icon name="redo" />
           </ActionIcon>
         </Tooltip>
       </Group>
       <span role="status" className="edit-bar-state" id={`${id}-state`}>
-        {changes === undefined ? 'Not JSON yet' : isUnchanged ? hindrance : countOf(changes.length, 'change')}
+        {changes === undefined ? 'Invalid JSON' : isUnchanged ? hindrance : countOf(changes.length, 'change')}
         {errors.length > 0 && (
           <>
             {', '}
-            <button type="button" className="link wrong" onClick={onError}>
+            <button type="button" className="link error" onClick={onError}>
               {countOf(errors.length, 'error')}
             </button>
           </>
         )}
-        {!isKept && ' · too large to outlive a reload'}
+        {!isKept && ' · too large to save as a draft'}
       </span>
       {!isUnchanged && (
         <Button variant="subtle" color="gray" onClick={() => editing.discard()}>
@@ -88,7 +88,7 @@ export function EditBar({ editing, state, isReadOnly, hindrance, isWaiting, onRe
       )}
       <Group gap="sm" wrap="nowrap" ms="auto">
         {isTold && (
-          <span id={`${id}-why`} className="why">
+          <span id={`${id}-why`} className="hint">
             {hindrance === newerFirst ? (
               <button type="button" className="link" onClick={goToNewerVersion}>
                 {hindrance}
@@ -99,7 +99,7 @@ export function EditBar({ editing, state, isReadOnly, hindrance, isWaiting, onRe
           </span>
         )}
         <EnvironmentSign projectId={projectId} />
-        <Tooltip label="See the difference, then publish (Ctrl+S)">
+        <Tooltip label="Review the diff and publish (Ctrl+S)">
           <Button
             flex="none"
             onClick={onReview}

@@ -18,7 +18,7 @@ import { BringBack } from './bring-back';
 
 type Revision = Shapes['RevisionItemDto'];
 const done: Readonly<Record<Revision['operation'], string>> = {
-  ...{ create: 'created', update: 'changed', rollback: 'brought back', delete: 'deleted' },
+  ...{ create: 'created', update: 'changed', rollback: 'rolled back', delete: 'deleted' },
 };
 
 interface HistoryTabProps {
@@ -26,7 +26,7 @@ interface HistoryTabProps {
   readonly editing: ConfigEditing;
 }
 
-/** Lists all versions, compares any two of them, and can bring each back. */
+/** Lists all versions, compares any two, and offers a rollback to each. */
 export function HistoryTab({ current, editing }: HistoryTabProps) {
   const { projectId, key } = current;
   const { from, to } = useSearch({ from: '/projects/$projectId/configs/$key' });
@@ -56,7 +56,7 @@ export function HistoryTab({ current, editing }: HistoryTabProps) {
         <Compared projectId={projectId} configKey={key} versions={[from, to]} />
       ) : (
         <p>
-          Choose two versions to see what differs.{' '}
+          Select two versions to compare them.{' '}
           {may?.permissions.includes('audit.read') && (
             <TextLink
               to="/projects/$projectId/audit"
@@ -65,7 +65,7 @@ export function HistoryTab({ current, editing }: HistoryTabProps) {
               underline="always"
               inherit
             >
-              Refused changes are in the audit trail
+              See the audit log for rejected changes
             </TextLink>
           )}
         </p>
@@ -76,18 +76,18 @@ export function HistoryTab({ current, editing }: HistoryTabProps) {
             <thead>
               <tr>
                 <th>Version</th>
-                <th>What</th>
-                <th>Who</th>
+                <th>Change</th>
+                <th>Author</th>
                 <th>When</th>
                 <th>
-                  <span className="unseen">Actions</span>
+                  <span className="sr-only">Actions</span>
                 </th>
               </tr>
             </thead>
             <tbody>
               {found.map((each, place) => (
                 <tr key={each.version}>
-                  <td className="least">
+                  <td className="col-narrow">
                     <Checkbox
                       label={`Version ${each.version}`}
                       checked={chosen.includes(each.version)}
@@ -95,16 +95,16 @@ export function HistoryTab({ current, editing }: HistoryTabProps) {
                       onChange={() => choose(each.version)}
                     />
                   </td>
-                  <td className="most">
+                  <td className="col-wide">
                     <What revision={each} before={found[place + 1]} />
                   </td>
                   <td data-label="By">
                     <Person id={each.createdBy} name={each.createdByName} />
                   </td>
-                  <td className="least">
+                  <td className="col-narrow">
                     <ClockTime time={each.createdAt} />
                   </td>
-                  <td className="least">
+                  <td className="col-narrow">
                     {each.version !== current.version &&
                       each.operation !== 'delete' &&
                       may?.permissions.includes('config.update') && (
@@ -113,9 +113,9 @@ export function HistoryTab({ current, editing }: HistoryTabProps) {
                             size="compact-sm"
                             variant="default"
                             onClick={() => setWanted(each.version)}
-                            aria-label={`Bring back version ${each.version}`}
+                            aria-label={`Roll back to version ${each.version}`}
                           >
-                            Bring back
+                            Roll back
                           </Button>
                         </Group>
                       )}
@@ -134,20 +134,20 @@ export function HistoryTab({ current, editing }: HistoryTabProps) {
   );
 }
 
-/** What was done and why, and what changed with it. `before` is the previous version. */
+/** The operation, note and changes of a version. `before` is the previous version. */
 function What({ revision: each, before }: { revision: Revision; before: Revision | undefined }) {
   const changes = toFirstChanges(each.changes ?? []);
   const schemas = [before ? schemaOf(before) : null, schemaOf(each)] as const;
   return (
     <>
-      {each.targetVersion === null ? done[each.operation] : `brought back version ${each.targetVersion}`}
+      {each.targetVersion === null ? done[each.operation] : `rolled back to version ${each.targetVersion}`}
       {each.note && (
         <div className="aside">
           <Written>{each.note}</Written>
         </div>
       )}
       {(changes.length > 0 || isOtherSchema(...schemas)) && <ChangeList changes={changes} schemas={schemas} />}
-      {each.hasMoreChanges && <span className="why">and more values</span>}
+      {each.hasMoreChanges && <span className="hint">and more changes</span>}
     </>
   );
 }

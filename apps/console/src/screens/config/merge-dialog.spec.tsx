@@ -9,7 +9,7 @@ import { MergeDialog } from './merge-dialog';
 
 const placed = (text: string): Placed => parseJson(text).root as Placed;
 
-describe('the dialog about a merge conflict', () => {
+describe('MergeDialog', () => {
   const theirs = '{"port": 82, "host": "theirs", "debug": false}';
   const outcome: Merge = merge({
     base: placed('{"port": 80, "host": "base", "debug": false}'),
@@ -17,12 +17,12 @@ describe('the dialog about a merge conflict', () => {
     theirs: placed(theirs),
   });
 
-  it('asks about each value that both have changed, and merges when all is decided', async () => {
+  it('shows each conflict, and merges once all are resolved', async () => {
     const decided = jest.fn<void, [ReadonlySet<string>]>();
     const { user } = draw(<MergeDialog outcome={outcome} version={7} onClose={() => undefined} onDecided={decided} />);
     const groups = screen.getAllByRole('radiogroup');
     expect(screen.getByRole('dialog').textContent).toMatch(
-      /port.*It was 80.*Yours: 81.*Version 7: 82.*host.*It was "base".*Yours: removed.*Version 7: "theirs"/,
+      /port.*Was 80.*Yours: 81.*Version 7: 82.*host.*Was "base".*Yours: removed.*Version 7: "theirs"/,
     );
     const button = screen.getByRole('button', { name: 'Merge' });
     await user.click(within(groups[0] as HTMLElement).getByRole('radio', { name: /Yours/ }));
@@ -48,7 +48,7 @@ describe('the dialog about a merge conflict', () => {
     expect(screen.getByRole('dialog').textContent).toMatch(/Yours: .*xmine".*Version 7: .*xother"/);
   });
 
-  it('says what has changed in values that are too long to be compared by eye', () => {
+  it('shows a change list for values that are too long to compare by eye', () => {
     const hosts = Array.from({ length: 60 }, (_, n) => `host-${n}`);
     const [base, mine, other] = [hosts, hosts.with(40, 'mine'), hosts.with(50, 'other')].map((list) =>
       placed(JSON.stringify({ hosts: list })),

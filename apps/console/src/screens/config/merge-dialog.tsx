@@ -9,23 +9,23 @@ import { Written } from '../../ui/written-text';
 
 interface MergeDialogProps {
   readonly outcome: Merge;
-  /** The version that somebody else has published. */
+  /** The version that the other user published. */
   readonly version: number;
   readonly onClose: () => void;
   readonly onDecided: (takesMine: ReadonlySet<string>) => void;
 }
 
-/** Nobody finds a difference in more than this. */
+/** Longer values are too hard to compare by eye. */
 const longest = 300;
 
 interface SideProps extends Pick<Conflict, 'base'> {
-  /** Undefined if it was removed. */
+  /** Undefined if the value was removed. */
   readonly value: string | undefined;
-  /** The value that it is compared with. */
+  /** The value on the other side. */
   readonly other?: string | undefined;
 }
 
-/** A short value, or what has changed in a long one. */
+/** Shows a short value in full, or the changes within a long one. */
 function Side({ base, value, other }: SideProps) {
   if (value === undefined) return 'removed';
   const text = sayingSecrets(value);
@@ -38,7 +38,7 @@ function Side({ base, value, other }: SideProps) {
 
 const isShort = (json: string): boolean => sayingSecrets(json).length <= longest;
 
-/** Asks only about values that both users have changed. */
+/** Asks the user to resolve the values that both sides changed. */
 export function MergeDialog({ outcome: { own, conflicts }, version, onClose, onDecided }: MergeDialogProps) {
   const [choices, setChoices] = useState<Readonly<Record<string, string>>>({});
   const decide = (): void => {
@@ -48,11 +48,11 @@ export function MergeDialog({ outcome: { own, conflicts }, version, onClose, onD
   const isDecided = conflicts.every(({ pointer }) => choices[pointer] !== undefined);
   const choose = ({ pointer }: Conflict, choice: string): void => setChoices({ ...choices, [pointer]: choice });
   return (
-    <Modal opened onClose={onClose} size="lg" title="Changed in both">
+    <Modal opened onClose={onClose} size="lg" title="Resolve conflicts">
       <Stack>
         <Text size="sm">
-          Choose what shall stay. {own.length > 0 && 'Your other changes are kept as they are. '}You see the difference
-          again before you publish.
+          Choose which value to keep. {own.length > 0 && 'Your other changes are kept. '}You can review the diff before
+          you publish.
         </Text>
         {conflicts.map((conflict) => (
           <Radio.Group
@@ -60,10 +60,10 @@ export function MergeDialog({ outcome: { own, conflicts }, version, onClose, onD
             label={<Written>{placeWithEntries(conflict)}</Written>}
             description={
               conflict.base === undefined
-                ? 'It was not there'
+                ? 'Was not set'
                 : isShort(conflict.base) && (
                     <>
-                      It was <Side base={undefined} value={conflict.base} />
+                      Was <Side base={undefined} value={conflict.base} />
                     </>
                   )
             }

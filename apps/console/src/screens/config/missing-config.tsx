@@ -15,7 +15,7 @@ interface MissingConfigProps {
   readonly children: ReactNode;
 }
 
-/** Shown for a config that does not exist. If it was deleted, says by whom, and can restore it. */
+/** Shown for a config that does not exist. If it was deleted, shows who deleted it and offers to restore it. */
 export function MissingConfig({ place: { projectId, key }, children }: MissingConfigProps) {
   const { data: [deletion, last] = [] } = useInfiniteQuery(revisions(projectId, key));
   const { data: before } = useQuery({ ...revision(projectId, key, last?.version ?? 0), enabled: last !== undefined });
@@ -25,7 +25,7 @@ export function MissingConfig({ place: { projectId, key }, children }: MissingCo
     onError: (error, deleted) => tellRefusal(error, () => requestedAgain(deleted)),
   });
   return (
-    <Empty icon="configs" title={deletion ? `${key} was deleted` : `There is no config ${key}`}>
+    <Empty icon="configs" title={deletion ? `${key} was deleted` : `Config ${key} not found`}>
       <Stack align="center" gap="sm">
         {deletion && (
           <span>
@@ -34,7 +34,7 @@ export function MissingConfig({ place: { projectId, key }, children }: MissingCo
         )}
         {before && may?.permissions.includes('config.create') && (
           <Button onClick={() => again.mutate(before)} loading={again.isPending}>
-            Bring back version {before.version}
+            Restore version {before.version}
           </Button>
         )}
         <TextLink to="/projects/$projectId/configs" params={{ projectId }}>

@@ -10,18 +10,18 @@ import { MergeDialog } from './merge-dialog';
 import type { EditingState } from './use-editing';
 
 const mergeId = 'merge-newer-version';
-/** Shows the message, whatever the user has scrolled to. */
+/** Scrolls the notice into view by focusing its button. */
 export const goToNewerVersion = (): void => document.getElementById(mergeId)?.focus();
 
 interface NewerVersionProps {
   readonly current: Published;
   readonly editing: ConfigEditing;
   readonly state: Pick<EditingState, 'base' | 'root'>;
-  /** Who has published it. */
+  /** The author of the newer version. */
   readonly children: ReactNode;
 }
 
-/** Says that somebody has published a newer version meanwhile. The user's text stays as it is until they merge. */
+/** Warns that another user has published a newer version. The draft is unchanged until the user merges. */
 export function NewerVersion({ current, editing, state, children }: NewerVersionProps) {
   const [undecided, setUndecided] = useState<{ readonly theirs: Base; readonly outcome: Merge }>();
   const merge = (): void => {
@@ -30,20 +30,20 @@ export function NewerVersion({ current, editing, state, children }: NewerVersion
     if (!outcome) return;
     if (outcome.conflicts.length > 0) return setUndecided({ theirs, outcome });
     editing.mergeInto(theirs, outcome, new Set());
-    tellDone(`Your changes are now on top of version ${theirs.version}. Nothing was changed in both.`);
+    tellDone(`Merged your changes with version ${theirs.version}. There were no conflicts.`);
   };
   return (
     <Alert color="orange" icon={<Icon name="alert" />} role="alert" title={`Version ${current.version} was published`}>
       <Group justify="space-between">
         <span>
-          {children}, while you were editing version {state.base.version}. Your text is untouched.
+          {children}, while you were editing version {state.base.version}. Your draft is intact.
         </span>
         <Button
           id={mergeId}
           size="xs"
           onClick={merge}
           disabled={!state.root}
-          title={state.root ? undefined : 'Your text is not JSON yet'}
+          title={state.root ? undefined : 'Your draft is not valid JSON'}
         >
           Merge
         </Button>

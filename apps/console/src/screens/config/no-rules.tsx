@@ -4,22 +4,22 @@ import type { ConfigEditing } from '../../document/config-editing';
 
 interface NoRulesProps {
   readonly editing: ConfigEditing;
-  /** Missing for those who may not. */
+  /** Undefined if the user lacks permission. */
   readonly onMakeRules: (() => void) | undefined;
 }
 
-/** Above the values of a config whose schema takes everything. */
+/** Shown above the form of a config whose schema accepts anything. */
 export function NoRules({ editing, onMakeRules }: NoRulesProps) {
   const isFinished = useSubject(editing.document.unfinished).size === 0;
   return (
     <Group gap="sm" mb="md">
       <Text size="sm" c="dimmed" component="span">
-        It has no rules yet: every value is accepted.
-        {!onMakeRules && ' Administrators can make some from these values.'}
+        This config has no schema yet, so any value is accepted.
+        {!onMakeRules && ' An administrator can generate one from these values.'}
       </Text>
       {onMakeRules && (
         <Button variant="light" onClick={onMakeRules} disabled={!isFinished}>
-          Make rules from these values
+          Generate schema from values
         </Button>
       )}
     </Group>

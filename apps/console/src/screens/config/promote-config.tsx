@@ -9,11 +9,11 @@ interface PromoteConfigProps {
   readonly projectId: string;
   readonly configKey: string;
   readonly onPromoted?: (target: Project) => void;
-  /** In a message, beside what it is about. */
+  /** Compact size, for use inside a notice. */
   readonly isSmall?: boolean;
 }
 
-/** Brings this one config to an environment, and leaves all others as they are. */
+/** Promotes this one config to an environment. */
 export function PromoteConfig({ projectId, configKey, onPromoted, isSmall = false }: PromoteConfigProps) {
   const family = useFamily(projectId);
   const targets = useTargets(family).filter(({ id }) => id !== projectId);

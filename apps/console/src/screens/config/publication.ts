@@ -15,13 +15,13 @@ export type Seen = Pick<Base, 'version' | 'text'>;
 export interface Publication {
   readonly text: string;
   readonly note: string;
-  /** Without this, the config keeps its schema. */
+  /** If absent, the config keeps its schema. */
   readonly schemaId?: string;
-  /** Why it does not wait for approvals. */
+  /** The reason for bypassing approval. */
   readonly emergency?: string | undefined;
 }
 
-/** The same publication as a request. */
+/** Builds a change request for the same publication. */
 export const requestedText = (
   { projectId, key }: Place,
   expectedVersion: number,
@@ -38,7 +38,7 @@ export const requestedText = (
   ],
 });
 
-/** Puts a new version into the cache, so that all screens show it at once. */
+/** Puts a new version in the cache, so that all screens show it immediately. */
 function spread(written: Config): Config {
   const { projectId, key } = written;
   queries.setQueryData(config(projectId, key).queryKey, written);
@@ -47,7 +47,7 @@ function spread(written: Config): Config {
   return written;
 }
 
-/** Publishes a new version, but only if the current one is still `expectedVersion`. */
+/** Publishes a new version, but only if the current version is still `expectedVersion`. */
 export async function publishText(
   { projectId, key }: Place,
   expectedVersion: number,
@@ -61,9 +61,9 @@ export async function publishText(
   return spread(await persistently(write, onWaiting));
 }
 
-const asInVersion = (version: number): string => `As it was in version ${version}`;
+const asInVersion = (version: number): string => `Restored from version ${version}`;
 
-/** Publishes an earlier version again. Administrators also bring back its schema, editors only the values. */
+/** Republishes an earlier version. For administrators this includes its schema; for editors, only the values. */
 export async function bringBack(
   present: Config,
   { version, text }: Seen,
@@ -91,12 +91,12 @@ export async function bringBack(
 type Deleted = Pick<Config, 'projectId' | 'key' | 'schemaId' | 'version' | 'content'>;
 
 export const requestedAgain = ({ projectId, key, schemaId, version, content }: Deleted): RequestDraft => ({
-  title: shortTitle(`Bring back ${key}`),
+  title: shortTitle(`Restore ${key}`),
   note: asInVersion(version),
   items: [{ projectId, key, operation: 'create', schemaId, content: new JsonText(content.text) }],
 });
 
-/** Creates a deleted config again with its last content. Its history continues. */
+/** Recreates a deleted config with its last content. Its history continues. */
 export async function createAgain({ projectId, key, schemaId, version, content }: Deleted): Promise<Config> {
   const body = { key, schemaId, content: new JsonText(content.text), note: asInVersion(version) };
   const write = (header: { readonly 'Idempotency-Key': string }) =>

@@ -19,17 +19,17 @@ const node = {
 };
 const published = { [`PUT ${path}/configs/app`]: { ...present, schemaId: 'made', version: 2, content: { port: 80 } } };
 
-describe('a config that gets rules', () => {
+describe('PublishWithSchema', () => {
   afterEach(() => jest.restoreAllMocks());
 
-  /** What the console has asked the node to write. */
+  /** The writes that the console has sent. */
   const written = (): readonly unknown[] =>
     jest.mocked(fetch).mock.calls.flatMap(([url, { method = 'GET', body } = {}]) => {
       const name = `${method} ${String(url).replace(/^.*\/v1/, '')}`;
       return method === 'GET' ? [] : [[name, JSON.parse(String(body)) as unknown]];
     });
 
-  it('says what is there if only the rules are, and then stores no more than what is missing', async () => {
+  it('reports a saved schema when publishing fails, and retries only the missing steps', async () => {
     answer(node);
     const editing = new ConfigEditing({ projectId: 'shop', key: 'app' }, current);
     const closed = jest.fn();
@@ -49,13 +49,13 @@ describe('a config that gets rules', () => {
       );
     };
     const { user } = draw(<Page />);
-    const press = async () => user.click(await screen.findByRole('button', { name: 'Publish with these rules' }));
+    const press = async () => user.click(await screen.findByRole('button', { name: 'Publish with this schema' }));
     const storing = ['POST /schemas', { name: 'app', content: { type: 'object' }, projectId: 'shop' }];
     const change = { content: { port: 80 }, expectedVersion: 1, schemaId: 'made' };
     const publishing = ['PUT /projects/shop/configs/app', change];
 
     await press();
-    expect((await screen.findByText(/^The rules are stored/)).textContent).toContain('app does not have them yet');
+    expect((await screen.findByText(/^The schema was saved/)).textContent).toContain('app does not use it yet');
     await press();
     await waitFor(() => expect(written()).toEqual([storing, publishing, publishing]));
     expect(closed).not.toHaveBeenCalled();

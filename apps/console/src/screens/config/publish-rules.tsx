@@ -21,7 +21,7 @@ interface PublishRulesProps {
   readonly current: Shapes['ConfigDto'];
   readonly editing: ConfigEditing;
   readonly rules: MadeRules;
-  /** The values, and the version on which they are based. */
+  /** The content to publish. `base` is the version it is based on. */
   readonly text: string;
   readonly base: Base;
   readonly onClose: () => void;
@@ -29,7 +29,7 @@ interface PublishRulesProps {
 
 type Stored = Pick<Shapes['SchemaDto'], 'id' | 'version'> & Pick<MadeRules, 'name' | 'text' | 'owner'>;
 
-/** Stores the rules, or what was changed in them since they were stored. */
+/** Creates the schema, or updates it if it has changed since it was saved. */
 async function store({ name, text, owner, onStored }: MadeRules, before: Stored | undefined): Promise<Stored> {
   if (before?.name === name && before.text === text && before.owner === owner) return before;
   const content = { name, content: new JsonText(text) };
@@ -46,8 +46,8 @@ async function store({ name, text, owner, onStored }: MadeRules, before: Stored 
 }
 
 /**
- * Publishes a config under new rules. These are two steps for the node: the first changes nothing for any config, and is not
- * repeated if the second fails.
+ * Publishes a config with a new schema. This takes two requests. Saving the schema affects no config, and is not
+ * repeated if publishing fails.
  */
 export function PublishRules({ current, editing, rules, text, base, onClose }: PublishRulesProps) {
   const { projectId, key } = current;
@@ -66,41 +66,39 @@ export function PublishRules({ current, editing, rules, text, base, onClose }: P
     },
   });
   const isConflict = hasCode(publish.error, 'version-conflict');
-  // Somebody else has published first. Reads their version, so that the page can offer to merge it.
+  // Another user published first. Fetch their version, so that the page can offer a merge.
   useEffect(() => void (isConflict && queries.invalidateQueries(config(projectId, key))), [isConflict]);
   return (
     <Stack>
       {text !== base.text && (
         <>
-          <Text>What you have edited is published with them:</Text>
-          <Difference before={base.text} after={text} labels={[`Version ${base.version}`, 'Your text']} />
+          <Text>Your draft will be published with it:</Text>
+          <Difference before={base.text} after={text} labels={[`Version ${base.version}`, 'Your draft']} />
         </>
       )}
       {stored && !publish.isPending && (
         <Text role="status">
-          The rules are stored as <Written>{stored.name}</Written>, but <Written isCode>{key}</Written> does not have
-          them yet.
+          The schema was saved as <Written>{stored.name}</Written>, but <Written isCode>{key}</Written> does not use it
+          yet.
         </Text>
       )}
       <PublishWays
         projectId={projectId}
-        label="Publish with these rules"
+        label="Publish with this schema"
         onPublish={(emergency) => publish.mutate(emergency)}
         isPublishing={publish.isPending}
         error={
-          isConflict
-            ? new Error('Somebody has published a newer version meanwhile. Go back, and look at it first.')
-            : publish.error
+          isConflict ? new Error('A newer version has been published. Go back and review it first.') : publish.error
         }
         hindrance={rules.hindrance}
         disabled={isConflict}
-        wanted={async () => requestedText(current, base.version, await wanted(), `${key}: rules for its values`)}
+        wanted={async () => requestedText(current, base.version, await wanted(), `Add a schema to ${key}`)}
         onAsked={() => {
           editing.discard();
           onClose();
         }}
         onBack={onClose}
-        back="Back to the values"
+        back="Back to values"
       />
     </Stack>
   );

@@ -17,17 +17,16 @@ import { bringBack, requestedText } from './publication';
 
 interface Publication {
   readonly written: Shapes['ConfigDto'];
-  /** The version that an undo brings back. */
+  /** The version that an undo rolls back to. */
   readonly before: Seen;
-  /** The version that it brought back, if it was an undo. */
+  /** The version that was rolled back to, if this was an undo. */
   readonly broughtBack?: number | undefined;
-  /** The environments to which it was promoted from its message. */
+  /** The environments that it was promoted to from this notice. */
   readonly promotedTo?: readonly string[];
 }
 
 /**
- * The last publication of each config in this tab, so that it can still be undone when the user comes back to the
- * config.
+ * The last publication of each config in this tab, so that it can still be undone when the user returns to the config.
  */
 const publications = new Subject<ReadonlyMap<string, Publication>>(new Map());
 const nameOf = ({ projectId, key }: Place): string => `${projectId} ${key}`;
@@ -46,7 +45,7 @@ interface PublishedVersionProps {
   readonly editing: ConfigEditing;
 }
 
-/** Says that a version was published and how many instances run it. It can be undone as long as it is the newest. */
+/** Confirms a publication and shows its rollout. Offers an undo while it is still the latest version. */
 export function PublishedVersion({ current, editing }: PublishedVersionProps) {
   const publication = useSubject(publications).get(nameOf(current));
   const undo = useMutation({
@@ -54,7 +53,7 @@ export function PublishedVersion({ current, editing }: PublishedVersionProps) {
     onSuccess: (next, { written, before }) => {
       const theirs = baseOf(next);
       const outcome = editing.compareWith(theirs);
-      // Merges what the user has edited meanwhile, unless both have changed the same values.
+      // Merge any edits made in the meantime, unless they conflict.
       if (outcome?.conflicts.length === 0) editing.mergeInto(theirs, outcome, new Set());
       tellPublished(next, baseOf(written), before.version);
     },
@@ -65,7 +64,7 @@ export function PublishedVersion({ current, editing }: PublishedVersionProps) {
           written,
           version,
           { text: before.text, note: '' },
-          `${key} as in version ${before.version}`,
+          `Roll back ${key} to version ${before.version}`,
         );
       }),
   });
@@ -85,9 +84,9 @@ export function PublishedVersion({ current, editing }: PublishedVersionProps) {
           <span>
             Version {current.version} published
             {family?.isDivided && ` in ${environmentOf(family.here)}`}
-            {publication.broughtBack !== undefined && `: as it was in version ${publication.broughtBack}`}.{' '}
+            {publication.broughtBack !== undefined && `: rolled back to version ${publication.broughtBack}`}.{' '}
             {isBase &&
-              `${promotedTo.length > 0 ? `Promoted to ${promotedTo.join(' and ')}` : 'No environment has it yet'}. `}
+              `${promotedTo.length > 0 ? `Promoted to ${promotedTo.join(' and ')}` : 'Not promoted to any environment yet'}. `}
             <Arrival projectId={current.projectId} index={publication.written.modIndex} />
           </span>
           {isBase && (
@@ -103,7 +102,7 @@ export function PublishedVersion({ current, editing }: PublishedVersionProps) {
             Undo version {current.version}
             {family?.isDivided && ` in ${environmentOf(family.here)}`}
           </PublishButton>
-          <CloseButton aria-label="Close message" onClick={() => close(current)} />
+          <CloseButton aria-label="Dismiss" onClick={() => close(current)} />
         </>
       )}
     </div>

@@ -23,19 +23,19 @@ interface ReviewDialogProps {
 
 const mostPlaces = 3;
 
-/** Such as `checkout: pool › max, port`. */
+/** For example, `checkout: pool › max, port`. */
 function titleOf(key: string, changes: readonly Change[]): string {
   const places = changes.slice(0, mostPlaces).map(placeWithEntries);
   const more = changes.length - places.length;
   return `${key}: ${places.join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
 }
 
-/** Shows the changes, asks for the reason, and publishes. */
+/** Shows the diff, asks for a reason, and publishes. */
 export function ReviewDialog({ current, editing, onClose }: ReviewDialogProps) {
   const { data: rules } = useQuery(schema(current.schemaId));
   const before = schemaOf(current);
   const [note, setNote] = useState('');
-  // Read only once, so that exactly what the user has seen is published.
+  // Captured once, so that exactly what the user saw is published.
   const [{ text, base, changes }] = useState(() => ({
     text: editing.document.text,
     base: editing.base.get(),
@@ -53,10 +53,10 @@ export function ReviewDialog({ current, editing, onClose }: ReviewDialogProps) {
     <Modal opened onClose={onClose} size="xl" title={`Publish ${current.key}`} onKeyDown={onKeyDown}>
       <Stack>
         <ChangeList changes={changes} schemas={rules && [before, { ...before, version: rules.version }]} />
-        <Difference before={base.text} after={text} labels={[`Version ${base.version}`, 'Your text']} />
+        <Difference before={base.text} after={text} labels={[`Version ${base.version}`, 'Your draft']} />
         <ReplacedTexts changes={changes} />
         <NoteInput value={note} onChange={setNote} isFirst />
-        {waitsFor && <Text role="status">{waitsFor} Trying again…</Text>}
+        {waitsFor && <Text role="status">{waitsFor} Retrying…</Text>}
         <PublishWays
           projectId={current.projectId}
           label="Publish"
@@ -66,13 +66,13 @@ export function ReviewDialog({ current, editing, onClose }: ReviewDialogProps) {
           isPublishing={publish.isPending}
           error={
             isConflict
-              ? new Error('Somebody has published a newer version meanwhile. Close this, and merge it with yours.')
+              ? new Error('A newer version has been published. Close this dialog and merge it with your draft.')
               : publish.error
           }
           disabled={isConflict}
           wanted={() => requestedText(current, base.version, { text, note }, titleOf(current.key, changes))}
           onAsked={() => {
-            // The text is in the request now, where it can be edited.
+            // The draft now lives in the change request, where it can still be edited.
             editing.discard();
             onClose();
           }}

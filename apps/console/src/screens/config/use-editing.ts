@@ -11,11 +11,11 @@ import type { ErrorsByPlace } from '../../form/form-context';
 import type { PlacedErrors } from '../../form/place-errors';
 import { placeErrors } from '../../form/place-errors';
 
-/** The current state of the text: its changes, its errors, and whether somebody else has published a newer version. */
+/** The state of the draft: its changes, its errors, and whether a newer version has been published. */
 export function useEditing(
   current: Pick<Shapes['ConfigDto'], 'projectId' | 'key' | 'version' | 'content'>,
   editing: ConfigEditing,
-  /** Another schema than that of the config now. */
+  /** Validate against this schema instead of the config's current one. */
   schemaId?: string,
 ) {
   const { projectId, key } = current;
@@ -25,7 +25,7 @@ export function useEditing(
   const changes = useMemo(() => editing.changes(), [editing, view, base]);
   useEffect(() => editing.follow(), [editing]);
 
-  // Asked again when a secret that was missing is there.
+  // Revalidate when the set of secrets changes, e.g. when a missing one is created.
   const { data: known = [] } = useQuery(secrets(projectId));
   const names = known.map(({ name }) => name).join();
   const check = useMemo(
@@ -33,7 +33,7 @@ export function useEditing(
     [projectId, key, schemaId, names],
   );
   const verdict = useVerdict(root && changes && changes.length > 0 ? view.text : undefined, check);
-  // Keeps the last errors until the node has checked the new text. Otherwise they would flicker with every key.
+  // Keep the previous errors until the new text is validated, so that they do not flicker on every keystroke.
   const errors = changes?.length === 0 ? [] : (verdict?.errors ?? []);
 
   const [places] = useState(() => new Subject<ErrorsByPlace>(new Map()));
@@ -43,11 +43,11 @@ export function useEditing(
   }, [root, mistakes, verdict, changes]);
   useEffect(() => places.set(byPlace), [places, byPlace]);
 
-  /** Whether the errors are those of the present text. */
+  /** Whether the errors are for the current text. */
   const isChecked = !root || changes?.length === 0 || verdict?.text === view.text;
 
   const isNewer = current.version > base.version;
-  // Only a secret that it refers to has a new value, so the user's text is based on the newest version as it is.
+  // The newer version only rotated a referenced secret, so the draft can be rebased onto it unchanged.
   const isSame = isNewer && baseOf(current).text === base.text;
   const isOutdated = isNewer && !isSame;
   useEffect(() => {

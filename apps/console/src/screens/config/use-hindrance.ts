@@ -3,16 +3,16 @@ import { useSubject } from '../../api/subject';
 import type { ConfigEditing } from '../../document/config-editing';
 import type { EditingState } from './use-editing';
 
-/** Leads to the message about it, which may be far above. */
-export const newerFirst = 'See the newer version first';
+/** Rendered as a link to the newer-version notice, which may be scrolled out of view. */
+export const newerFirst = 'Merge the newer version first';
 
-/** Why the text cannot be published now. */
+/** The reason why the draft cannot be published right now, if any. */
 export function useHindrance({ document }: ConfigEditing, state: EditingState): string | undefined {
   const outage = useOutage();
   const unfinished = useSubject(document.unfinished);
-  if (unfinished.size > 0) return 'Finish what you have begun to type';
+  if (unfinished.size > 0) return 'Some fields have incomplete input';
   if (state.changes?.length === 0) return 'No changes';
-  if (state.errors.length > 0) return 'Mend what is wrong first';
+  if (state.errors.length > 0) return 'Fix the errors first';
   if (state.isOutdated) return newerFirst;
   return outage;
 }

@@ -9,7 +9,7 @@ import type { Publication } from './publication';
 import { publishText } from './publication';
 import { tellPublished } from './published-version';
 
-/** Publishes the edited text. While that has to wait, `waitsFor` says why. */
+/** Publishes the draft. While the write is being retried, `retryReason` says why. */
 export function usePublish({ projectId, key }: Shapes['ConfigDto'], editing: ConfigEditing, onDone: () => void) {
   const [waitsFor, setWaitsFor] = useState<string>();
   const publish = useMutation({
@@ -22,7 +22,7 @@ export function usePublish({ projectId, key }: Shapes['ConfigDto'], editing: Con
       onDone();
       tellPublished(written, before);
     },
-    // Somebody else has published first. Reads their version, so that the page can offer to merge it.
+    // Another user published first. Fetch their version, so that the page can offer a merge.
     onError: (error) => hasCode(error, 'version-conflict') && queries.invalidateQueries(config(projectId, key)),
   });
   return { publish, waitsFor };

@@ -6,28 +6,28 @@ import { Empty } from '../../ui/empty';
 import { When } from '../../ui/when';
 import { Written } from '../../ui/written-text';
 
-/** The services that are connected, and whether they run this version. */
+/** Lists the connected instances, and whether each has applied this version. */
 export function UsedByTab({ current }: { current: Shapes['ConfigDto'] }) {
   const answer = useQuery({ ...instances(current.projectId), refetchInterval: 3_000 });
   return (
     <Awaited answer={answer}>
       {({ items, unreachableNodes }) =>
         items.length === 0 ? (
-          <Empty icon="cluster" title="No service is connected">
-            Services that use the client library or cg agent are listed here, with the version that they run. Others
-            read without saying so.
+          <Empty icon="cluster" title="No connected services">
+            Services that use the SDK or cg agent appear here, with the version they are running. Services that call the
+            API directly are not tracked.
           </Empty>
         ) : (
           <>
             {unreachableNodes.length > 0 && (
-              <p className="wrong">Not asked, because they do not answer: {unreachableNodes.join(', ')}</p>
+              <p className="error">Instances on unreachable nodes are not listed: {unreachableNodes.join(', ')}</p>
             )}
             <table className="rows">
               <thead>
                 <tr>
                   <th>Service</th>
                   <th>Instance</th>
-                  <th>This version</th>
+                  <th>Status</th>
                   <th>Connected</th>
                 </tr>
               </thead>
@@ -40,16 +40,16 @@ export function UsedByTab({ current }: { current: Shapes['ConfigDto'] }) {
                     <td>
                       <Written isCode>{instance}</Written>
                     </td>
-                    <td className="least">
+                    <td className="col-narrow">
                       {lost
-                        ? 'gone'
+                        ? 'disconnected'
                         : appliedIndex >= current.modIndex
-                          ? 'runs it'
+                          ? 'up to date'
                           : refused
                             ? 'needs the new API key'
-                            : 'not yet'}
+                            : 'pending'}
                     </td>
-                    <td className="least" data-label="Connected">
+                    <td className="col-narrow" data-label="Connected">
                       <When time={connectedSince} />
                     </td>
                   </tr>

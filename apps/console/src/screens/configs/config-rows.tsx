@@ -20,8 +20,8 @@ export function ConfigRows({ projectId, configs }: ConfigRowsProps) {
           <th>Key</th>
           <th>Schema</th>
           <th>Version</th>
-          <th>Changed by</th>
-          <th>Changed</th>
+          <th>Updated by</th>
+          <th>Updated</th>
         </tr>
       </thead>
       <tbody>
@@ -38,25 +38,25 @@ interface ConfigRowProps {
   readonly isEdited: boolean;
 }
 
-/** Memoised, so that the rows do not render again when more are loaded below them. */
+/** Memoized, so that existing rows do not re-render when more are loaded. */
 const ConfigRow = memo(({ config, isEdited }: ConfigRowProps) => {
   const { projectId, key, schemaName, version, updatedBy, updatedByName, updatedAt } = config;
   return (
     <tr>
-      <td className="leads">
+      <td className="row-link">
         <TextLink to="/projects/$projectId/configs/$key" params={{ projectId, key }} fw={600}>
           <Brief text={key} isCode />
         </TextLink>
-        {isEdited && <span className="mark">edited, not published</span>}
+        {isEdited && <span className="mark">unpublished draft</span>}
       </td>
-      <td className="rare">{schemaName !== null && <Brief text={schemaName} />}</td>
-      <td className="least" data-label="Version">
+      <td className="col-optional">{schemaName !== null && <Brief text={schemaName} />}</td>
+      <td className="col-narrow" data-label="Version">
         {version}
       </td>
-      <td className="rare who">
+      <td className="col-optional who">
         <Person id={updatedBy} name={updatedByName} />
       </td>
-      <td className="least">
+      <td className="col-narrow">
         <When time={updatedAt} />
       </td>
     </tr>

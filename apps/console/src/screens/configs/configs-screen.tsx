@@ -12,7 +12,7 @@ import { Written } from '../../ui/written-text';
 import { ConfigRows } from './config-rows';
 import { DeletedConfigs } from './deleted-configs';
 
-/** `app.*` finds keys that begin with `app.`. Any other text is searched in keys and contents. */
+/** `app.*` matches keys that start with `app.`. Any other text is searched for in keys and values. */
 const filterOf = (text: string) => (text.endsWith('*') ? { prefix: text.slice(0, -1) } : { q: text });
 
 export function ConfigsScreen() {
@@ -44,7 +44,7 @@ export function ConfigsScreen() {
       {(isFiltered || (count ?? 0) > 0) && (
         <Filter
           label="Filter configs"
-          placeholder="Text in keys and values, or app.*"
+          placeholder="Search keys and values, or app.*"
           value={search.prefix ? `${search.prefix}*` : (search.q ?? '')}
           onChange={(text) =>
             void navigate({
@@ -59,21 +59,21 @@ export function ConfigsScreen() {
       <Awaited answer={list} height={240}>
         {(found) =>
           found.length === 0 ? (
-            <Empty icon="configs" title={isFiltered ? 'Nothing matches' : 'No configs yet'}>
+            <Empty icon="configs" title={isFiltered ? 'No matching configs' : 'No configs yet'}>
               {isFiltered ? (
-                'Try other words, or the beginning of a key with a star, such as app.*'
+                'Try different search terms, or a key prefix such as app.*'
               ) : own?.environment ? (
                 <>
-                  <p>An environment gets its configs from the base, when somebody promotes them.</p>
+                  <p>An environment gets its configs when you promote them from the base project.</p>
                   <ButtonLink to="/projects/$projectId/environments" params={{ projectId }} variant="default">
-                    See the environments
+                    View environments
                   </ButtonLink>
                 </>
               ) : (
                 <>
                   <p>
-                    A config is a set of values under a key. Each change is checked, and a version that one can return
-                    to.
+                    A config is a JSON value stored under a key. Every change is validated and creates a version that
+                    you can roll back to.
                   </p>
                   {create}
                 </>

@@ -13,7 +13,7 @@ interface DeletedConfigsProps {
   readonly projectId: string;
 }
 
-/** Below the list of configs, for whoever asks. The screen of a deleted config brings it back. */
+/** Lists deleted configs on demand, below the config list. Each links to its own screen, where it can be restored. */
 export function DeletedConfigs({ projectId }: DeletedConfigsProps) {
   const [isShown, setIsShown] = useState(false);
   const list = useInfiniteQuery({ ...deletedConfigs(projectId), enabled: isShown });
@@ -31,7 +31,7 @@ export function DeletedConfigs({ projectId }: DeletedConfigsProps) {
       <Awaited answer={list} height={80}>
         {(found) =>
           found.length === 0 ? (
-            <p className="aside">No config was deleted here.</p>
+            <p className="aside">No deleted configs.</p>
           ) : (
             <table className="rows">
               <thead>
@@ -52,7 +52,7 @@ export function DeletedConfigs({ projectId }: DeletedConfigsProps) {
                     <td data-label="Deleted by">
                       <Person id={deletedBy} name={deletedByName} />
                     </td>
-                    <td className="least" data-label="Deleted">
+                    <td className="col-narrow" data-label="Deleted">
                       {deletedAt && <When time={deletedAt} />}
                     </td>
                   </tr>

@@ -2,34 +2,34 @@ import { infiniteQueryOptions } from '@tanstack/react-query';
 import { api, dataOf } from '../../api/client';
 import type { Compared } from '../../api/comparison';
 
-/** A value that only an environment has. A promotion leaves it alone. */
+/** A value that an environment overrides. Promotions do not change it. */
 export interface OwnValue {
   readonly pointer: string;
-  /** As JSON, if the comparison has it at this place. */
+  /** The value as JSON, if the comparison includes it at this pointer. */
   readonly text: string | undefined;
 }
 
-/** A config in an environment, compared with the one in the project. */
+/** A config in an environment, compared with the base project. */
 export interface ConfigThere {
   readonly version: number;
   readonly differs: boolean;
-  /** The project has a newer version than the one that this came from. */
+  /** The base project has a newer version than the one last promoted. */
   readonly isOlder: boolean;
   readonly own: readonly OwnValue[];
-  /** The number of overrides, if there are too many to list in `own`. */
+  /** The number of overrides, if there are too many to list. */
   readonly combined: number | undefined;
 }
 
 export interface ComparedConfig {
   readonly key: string;
-  /** In the project; null if only environments have it. */
+  /** The version in the base project, or null if only environments have the config. */
   readonly version: number | null;
-  /** One for each environment, in the given order. */
+  /** One entry per environment, in the given order. */
   readonly there: readonly (ConfigThere | null)[];
 }
 
 interface Reading {
-  /** Configs that have been read but are not shown yet. */
+  /** Configs that have been fetched but are not shown yet. */
   readonly rest: readonly Compared[];
   /** Null at the end of the list. */
   readonly cursor: string | null | undefined;
@@ -54,7 +54,7 @@ function toThere(compared: Compared | undefined): ConfigThere | null {
   const { differs, changes, right } = compared;
   const textAt = (pointer: string): string | undefined =>
     changes.find((change) => change.pointer === pointer && change.after !== undefined)?.after?.text;
-  // What never came from the project is its own as a whole.
+  // A config that was never promoted from the base is one override as a whole.
   const pointers = right.baseVersion === undefined ? [''] : (right.ownValues ?? []);
   return {
     ...{ version: right.version, differs, isOlder: right.isOlder === true },
@@ -64,8 +64,9 @@ function toThere(compared: Compared | undefined): ConfigThere | null {
 }
 
 /**
- * The configs of a project beside those of its environments, page by page, with those that only an environment has. The
- * lists are ordered by key, so each is read once, and shown up to the key that all of them have reached.
+ * Compares a project's configs with those of all its environments, page by page, including configs that exist only in
+ * an environment. Each list is sorted by key and fetched once; rows are shown up to the last key that all lists have
+ * reached.
  */
 export const comparedConfigs = (here: string, parentId: string, environmentIds: readonly string[]) =>
   infiniteQueryOptions({

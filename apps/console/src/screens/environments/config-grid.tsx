@@ -15,13 +15,13 @@ import type { ComparedConfig, ConfigThere, OwnValue } from './compared-configs';
 import { comparedConfigs } from './compared-configs';
 
 interface ConfigGridProps {
-  /** The project or environment of the page. The list is read again when its configs change. */
+  /** The current project or environment. The grid is refetched when its configs change. */
   readonly here: string;
   readonly parent: Project;
   readonly environments: readonly Project[];
 }
 
-/** Each config is a line, each environment a column. */
+/** One row per config and one column per environment. */
 export function ConfigGrid({ here, parent, environments }: ConfigGridProps) {
   const list = useInfiniteQuery(
     comparedConfigs(
@@ -69,7 +69,7 @@ interface LineProps extends Omit<ConfigGridProps, 'here'> {
   readonly config: ComparedConfig;
 }
 
-/** Memoised, so that the lines do not render again when more are loaded below them. */
+/** Memoized, so that existing rows do not re-render when more are loaded. */
 const Line = memo(({ config: { key, version, there }, parent, environments }: LineProps) => (
   <tr>
     <td>
@@ -77,7 +77,7 @@ const Line = memo(({ config: { key, version, there }, parent, environments }: Li
     </td>
     <td data-label={environmentOf(parent)}>
       {version === null ? (
-        <span className="aside">not there</span>
+        <span className="aside">missing</span>
       ) : (
         <TextLink to="/projects/$projectId/configs/$key" params={{ projectId: parent.id, key }}>
           version {version}
@@ -92,7 +92,7 @@ const Line = memo(({ config: { key, version, there }, parent, environments }: Li
   </tr>
 ));
 
-/** A cell has space for only a few values. The config shows all of them. */
+/** A cell has room for only a few overrides. The config screen shows them all. */
 const shownValues = 2;
 const mostLetters = 40;
 
@@ -103,7 +103,7 @@ interface CellProps {
 }
 
 function Cell({ projectId, configKey: key, there }: CellProps) {
-  if (!there) return <span className="missing">not there</span>;
+  if (!there) return <span className="missing">missing</span>;
   const { version, differs, isOlder, own, combined } = there;
   return (
     <>
@@ -115,20 +115,20 @@ function Cell({ projectId, configKey: key, there }: CellProps) {
       >
         version {version}
       </TextLink>{' '}
-      {!differs && <span className="mark">the same</span>}
-      {differs && isOlder && <span className="tag">older</span>}
+      {!differs && <span className="mark">same as base</span>}
+      {differs && isOlder && <span className="tag">behind base</span>}
       {own.length > 0 &&
         (combined ? <span className="aside">{unlistedOverrides(combined)}</span> : <OwnValues own={own} />)}
     </>
   );
 }
 
-/** The values that an environment keeps when configs are promoted to it. */
+/** The environment's overrides, which promotions do not change. */
 function OwnValues({ own }: { own: readonly OwnValue[] }) {
   const shown = own.slice(0, shownValues);
   return (
     <span className="aside" title={own.map(({ pointer }) => placeOf(pointer)).join('\n')}>
-      {own.length} of its own:{' '}
+      {own.length} {own.length === 1 ? 'override' : 'overrides'}:{' '}
       <Written isCode>
         {shown
           .map(({ pointer, text = '' }) => `${placeOf(pointer)} ${shorten(sayingSecrets(text), mostLetters)}`.trim())

@@ -27,7 +27,7 @@ export function CreateEnvironment({ parentId, onClose }: { parentId: string; onC
       opened
       onClose={onClose}
       size="lg"
-      title={create.data ? `The API key of ${create.data.environment ?? name}` : 'Create environment'}
+      title={create.data ? `API key for ${create.data.environment ?? name}` : 'Create environment'}
       closeOnClickOutside={!create.data}
       closeOnEscape={!create.data}
     >
@@ -38,7 +38,7 @@ export function CreateEnvironment({ parentId, onClose }: { parentId: string; onC
           <Stack>
             <TextInput
               label="Name"
-              description="Such as staging or production. It starts empty, with the members of the project."
+              description="For example, staging or production. It starts empty, with the same members as the project."
               required
               withAsterisk={false}
               data-autofocus

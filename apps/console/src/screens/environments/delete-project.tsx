@@ -11,7 +11,7 @@ import type { Project } from '../../shell/family';
 import { tellDone } from '../../ui/notices';
 import { deletedProject } from '../projects/deleted-project';
 
-/** Deletes the project with its environments, or the one environment that somebody stands in. */
+/** Deletes the current environment, or the base project together with its environments. */
 export function DeleteProject({ project }: { project: Project }) {
   const { id: projectId, name, parentId } = project;
   const { data: may } = useQuery(permissions(projectId));
@@ -31,10 +31,10 @@ export function DeleteProject({ project }: { project: Project }) {
           parentId === null
             ? navigate({ to: '/' })
             : navigate({ to: '/projects/$projectId/environments', params: { projectId: parentId } });
-        // Afterwards, because this screen would otherwise read the deleted project again.
+        // Invalidate only after navigating away, or this screen would refetch the deleted project.
         void next.then(() => queries.invalidateQueries({ queryKey: ['project', parentId ?? projectId] }));
-        tellDone(`${name} was deleted.`, {
-          label: 'Undo the deletion',
+        tellDone(`Deleted ${name}.`, {
+          label: 'Undo delete',
           run: () => void bringBack(deletedProject(project)),
         });
       },

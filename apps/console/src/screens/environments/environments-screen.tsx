@@ -15,7 +15,7 @@ import { ConfigGrid } from './config-grid';
 import { CreateEnvironment } from './create-environment';
 import { DeleteProject } from './delete-project';
 
-/** With more environments, there is only one button, and the target is chosen in the dialog. */
+/** With more environments than this, there is a single button and the dialog asks for the target. */
 const mostButtons = 3;
 
 /** Compares the configs of a project with those of its environments, and promotes them. */
@@ -31,8 +31,8 @@ export function EnvironmentsScreen() {
   const { here, parent, all, closed } = family;
   if (!parent)
     return (
-      <Empty icon="environments" title="You see this environment alone">
-        To see where its configs come from, you need a role in the project.
+      <Empty icon="environments" title="You only have access to this environment">
+        To see the base project that its configs come from, you need a role there.
       </Empty>
     );
   const create = may?.permissions.includes('project.update') && (
@@ -46,7 +46,7 @@ export function EnvironmentsScreen() {
   return (
     <Screen
       title="Environments"
-      about="An environment takes its configs from the base, the project itself, when somebody promotes them. It can have values of its own."
+      about="An environment gets its configs when you promote them from the base project, and can override individual values."
       actions={
         <>
           <DeleteProject key={here.id} project={here} />
@@ -56,11 +56,12 @@ export function EnvironmentsScreen() {
     >
       {environments.length === 0 ? (
         may && (
-          <Empty icon="environments" title={isFirst ? 'No environments yet' : 'You see no environments'}>
+          <Empty icon="environments" title={isFirst ? 'No environments yet' : 'No environments that you can access'}>
             <p>
               {isFirst
                 ? 'Try configs in staging before they reach production.'
-                : `${names ? `You have no role in ${names}` : 'There may be some'}: each has members of its own, and its administrators can add you.`}
+                : `${names ? `You have no role in ${names}` : 'There may be some that you cannot see'}. Each ` +
+                  'environment has its own members, and its administrators can add you.'}
             </p>
             {create}
           </Empty>
@@ -81,7 +82,7 @@ export function EnvironmentsScreen() {
             )}
           </Group>
           <ConfigGrid here={projectId} parent={parent} environments={environments} />
-          {names && <p>You have no role in {names}. Administrators there can add you.</p>}
+          {names && <p>You have no role in {names}. Ask an administrator there to add you.</p>}
         </>
       )}
       {isCreating && <CreateEnvironment parentId={parent.id} onClose={creating.close} />}

@@ -24,18 +24,18 @@ export function AddMember({ projectId }: { projectId: string }) {
   const every = all.filter(
     ({ id }) => self?.isAdmin || self?.roles.some((mine) => mine.projectId === id && mine.role === 'admin'),
   );
-  /** The environments in which the new member gets the role too. None is chosen at first. */
+  /** The environments in which to also grant the role. None is selected by default. */
   const [others, setOthers] = useState<string[]>([]);
   const add = useChange(
     async (member: NewMember) => {
-      // Keeps an existing role, because somebody may have fewer rights in production on purpose.
+      // Keep an existing role, because a user may deliberately have less access in production.
       for (const id of others)
         await grantRole(id, member).catch((error: unknown) => !hasCode(error, 'role-exists') && Promise.reject(error));
       return grantRole(projectId, member);
     },
     {
       changes: [['project', projectId, 'roles'], ...every.map(({ id }) => ['project', id, 'roles'])],
-      done: ({ email: added }) => `${added} is a member now.`,
+      done: ({ email: added }) => `Added ${added} as a member.`,
       onDone: () => {
         setEmail('');
         setOthers([]);
@@ -53,10 +53,10 @@ export function AddMember({ projectId }: { projectId: string }) {
         <TextInput
           label="Add a member"
           type="email"
-          placeholder="E-mail address"
+          placeholder="Email address"
           required
           withAsterisk={false}
-          className="grows"
+          className="grow"
           value={email}
           onChange={(event) => setEmail(event.currentTarget.value)}
         />
@@ -75,8 +75,8 @@ export function AddMember({ projectId }: { projectId: string }) {
       {every.length > 0 && (
         <Checkbox.Group
           mt="xs"
-          label="Also in"
-          description="Environments have members of their own"
+          label="Also add to"
+          description="Each environment has its own members"
           value={others}
           onChange={setOthers}
         >
@@ -94,14 +94,14 @@ export function AddMember({ projectId }: { projectId: string }) {
             <Text>
               {self?.isAdmin ? (
                 <>
-                  Create the account under{' '}
+                  Create the user under{' '}
                   <TextLink to="/users" underline="always">
                     Users
                   </TextLink>{' '}
                   first.
                 </>
               ) : (
-                'A system administrator can create the account.'
+                'Ask a system administrator to create the user.'
               )}
             </Text>
           )}

@@ -6,7 +6,7 @@ import { GroupRoles } from './group-roles';
 
 const path = '/v1/projects/p1';
 
-describe('the groups among the members', () => {
+describe('GroupRoles', () => {
   afterEach(() => jest.restoreAllMocks());
 
   const open = (groups: readonly string[], permissions: readonly string[], provider?: string) => {
@@ -21,7 +21,7 @@ describe('the groups among the members', () => {
   };
   const answered = () => waitFor(() => expect(jest.mocked(fetch).mock.calls.length).toBeGreaterThanOrEqual(2));
 
-  it('are not spoken of without a provider, unless some have roles already', async () => {
+  it('is hidden without an identity provider, unless some groups already have roles', async () => {
     const { unmount } = open([], ['role.change']);
     await answered();
     expect(screen.queryByText('Groups')).toBeNull();
@@ -31,7 +31,7 @@ describe('the groups among the members', () => {
     expect(screen.queryByLabelText('Add a group')).toBeNull();
   });
 
-  it('are added by administrators of the project, as the provider writes them', async () => {
+  it('lets project admins add a group by its name at the identity provider', async () => {
     const { user } = open([], ['role.change'], 'Example');
     await user.type(await screen.findByLabelText('Add a group'), '/shop');
     await user.click(screen.getByRole('button', { name: 'Add group' }));
@@ -40,7 +40,7 @@ describe('the groups among the members', () => {
     expect(JSON.parse(String(sent?.[1]?.body))).toEqual({ group: '/shop', role: 'viewer' });
   });
 
-  it('lose only the blanks around a name that is pasted: one that is too long is refused, not cut', async () => {
+  it('trims a pasted name but does not truncate a long one', async () => {
     const { user } = open([], ['role.change'], 'Example');
     const tooLong = 'g'.repeat(251);
     await user.click(await screen.findByLabelText('Add a group'));
@@ -51,7 +51,7 @@ describe('the groups among the members', () => {
     expect(JSON.parse(String(sent?.[1]?.body))).toEqual({ group: tooLong, role: 'viewer' });
   });
 
-  it('can only be read by others', async () => {
+  it('is read-only for other members', async () => {
     open(['/shop'], [], 'Example');
     await screen.findByText('/shop');
     expect([screen.queryByLabelText('Add a group'), screen.queryByRole('button')]).toEqual([null, null]);

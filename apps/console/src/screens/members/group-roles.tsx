@@ -25,7 +25,7 @@ const groupRoles = (projectId: string) =>
       dataOf(api.GET('/v1/projects/{projectId}/group-roles', { params: { path: { projectId } }, signal })),
   });
 
-/** The groups of the company's account that have a role here. Without a provider there are none to speak of. */
+/** The SSO groups that have a role in this project. Hidden if there are none and none can be added. */
 export function GroupRoles({ projectId }: { projectId: string }) {
   const provider = useSubject(login.provider);
   const { data, error } = useQuery(groupRoles(projectId));
@@ -37,7 +37,8 @@ export function GroupRoles({ projectId }: { projectId: string }) {
     <Stack gap="sm" component="section" aria-label="Groups">
       <Title order={2}>Groups</Title>
       <Text c="dimmed" size="sm">
-        Whoever is in such a group at {provider?.name ?? 'the provider'} has its role here, unless their own is higher.
+        Members of these {provider?.name ?? 'identity provider'} groups get the group's role here, unless their own role
+        is higher.
       </Text>
       {error && <Trouble error={error} />}
       {found.length > 0 && <Rows projectId={projectId} found={found} mayChange={mayChange} />}
@@ -62,7 +63,7 @@ function Rows({ projectId, found, mayChange }: RowsProps) {
           body: { role },
         }),
       ),
-    { changes: [['project', projectId]], done: ({ group, role }) => `The group ${group} is ${role} now.` },
+    { changes: [['project', projectId]], done: ({ group, role }) => `Group ${group} now has the ${role} role.` },
   );
   const remove = useChange(
     (group: string, header) =>
@@ -71,7 +72,7 @@ function Rows({ projectId, found, mayChange }: RowsProps) {
           params: { path: { projectId }, query: { group }, header },
         }),
       ),
-    { changes: [['project']], done: (_result, group) => `The group ${group} has no role here any more.` },
+    { changes: [['project']], done: (_result, group) => `Removed group ${group}.` },
   );
   return (
     <table className="rows">
@@ -80,7 +81,7 @@ function Rows({ projectId, found, mayChange }: RowsProps) {
           <th>Group</th>
           <th>Role</th>
           <th>
-            <span className="unseen">Actions</span>
+            <span className="sr-only">Actions</span>
           </th>
         </tr>
       </thead>
@@ -93,7 +94,7 @@ function Rows({ projectId, found, mayChange }: RowsProps) {
             <td>
               {mayChange ? (
                 <Select
-                  aria-label={`Role of the group ${group}`}
+                  aria-label={`Role of group ${group}`}
                   data={roleChoices}
                   value={role}
                   allowDeselect={false}
@@ -104,12 +105,12 @@ function Rows({ projectId, found, mayChange }: RowsProps) {
                 role
               )}
             </td>
-            <td className="least">
+            <td className="col-narrow">
               {mayChange && (
                 <ConfirmButton
                   label="Remove"
                   of={group}
-                  question={`Whoever has the role ${role} only by this group loses it at once${own?.parentId === null ? ', in the environments of the project too' : ''}.`}
+                  question={`Users who have the ${role} role only through this group will lose it immediately${own?.parentId === null ? ', including in the environments of this project' : ''}.`}
                   onConfirm={() => remove.mutate(group)}
                 />
               )}
@@ -129,14 +130,14 @@ function AddGroup({ projectId, provider }: { projectId: string; provider: string
       dataOf(api.POST('/v1/projects/{projectId}/group-roles', { params: { path: { projectId }, header }, body })),
     {
       changes: [['project', projectId]],
-      done: (added) => `The group ${added.group} is ${added.role} now.`,
+      done: (added) => `Group ${added.group} now has the ${added.role} role.`,
       onDone: () => setGroup(''),
       isQuiet: true,
     },
   );
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    // Nobody sees the blanks that a name is copied with, and no group would have it.
+    // A pasted name may have invisible surrounding whitespace, and would then match no group.
     add.mutate({ group: group.trim(), role });
   };
   return (
@@ -144,17 +145,17 @@ function AddGroup({ projectId, provider }: { projectId: string; provider: string
       <Group align="flex-end" gap="sm">
         <TextInput
           label="Add a group"
-          placeholder={`As ${provider} writes it`}
+          placeholder={`Group name in ${provider}`}
           required
           withAsterisk={false}
           autoComplete="off"
           spellCheck={false}
-          className="grows"
+          className="grow"
           value={group}
           onChange={(event) => setGroup(event.currentTarget.value)}
         />
         <Select
-          label="Role of the group"
+          label="Group role"
           data={roleChoices}
           value={role}
           allowDeselect={false}

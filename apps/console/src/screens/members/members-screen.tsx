@@ -19,7 +19,7 @@ import { roleChoices } from './roles';
 interface MemberRole {
   readonly userId: string;
   readonly role: Role;
-  /** The role that an undo gives back. */
+  /** The previous role, for undo. */
   readonly before?: Role;
 }
 
@@ -42,9 +42,9 @@ export function MembersScreen() {
       changes,
       onDone: ({ email, role }, { userId, before }) =>
         tellDone(
-          `${email} is ${role} now.`,
+          `${email} now has the ${role} role.`,
           before && {
-            label: `Make ${email} ${before} again`,
+            label: `Change ${email} back to ${before}`,
             run: () => change.mutate({ userId, role: before }),
           },
         ),
@@ -52,27 +52,30 @@ export function MembersScreen() {
   );
   const mayChange = may?.permissions.includes('role.change') ?? false;
   return (
-    <Screen title="Members" about="Who may see and change the configs here. System administrators always may.">
+    <Screen
+      title="Members"
+      about="Control who can view and change the configs here. System administrators always have access."
+    >
       {may?.group && (
         <p>
-          You are {may.role} here by your group <Written>{may.group}</Written>.
+          You have the {may.role} role through the group <Written>{may.group}</Written>.
         </p>
       )}
       {may?.permissions.includes('role.grant') && <AddMember projectId={projectId} />}
       <Awaited answer={list}>
         {(found) =>
           found.length === 0 ? (
-            <Empty icon="members" title="Nobody has a role here yet">
-              Add those who look after these configs.
+            <Empty icon="members" title="No members yet">
+              Add the people who work with these configs.
             </Empty>
           ) : (
             <table className="rows">
               <thead>
                 <tr>
-                  <th>E-mail</th>
+                  <th>Email</th>
                   <th>Role</th>
                   <th>
-                    <span className="unseen">Actions</span>
+                    <span className="sr-only">Actions</span>
                   </th>
                 </tr>
               </thead>
@@ -97,11 +100,11 @@ export function MembersScreen() {
                       )}
                       {higher && (
                         <Text size="sm" c="dimmed">
-                          {higher.role} by the group <Written>{higher.group}</Written>
+                          {higher.role} through group <Written>{higher.group}</Written>
                         </Text>
                       )}
                     </td>
-                    <td className="least">
+                    <td className="col-narrow">
                       {may?.permissions.includes('role.revoke') && (
                         <RemoveMember projectId={projectId} member={{ userId, email, role }} />
                       )}

@@ -25,7 +25,7 @@ interface Lost {
   readonly role: Member['role'];
 }
 
-/** Takes a role away, in a project also those in its environments. Says which they are, and can give them back. */
+/** Removes a member from a project and its environments. Lists the roles that they will lose, and offers an undo. */
 export function RemoveMember({ projectId, member: { userId, email } }: RemoveMemberProps) {
   const [isAsking, setIsAsking] = useState(false);
   const { lost, closed, error, isKnown } = useLostRoles(projectId, userId, isAsking);
@@ -33,7 +33,7 @@ export function RemoveMember({ projectId, member: { userId, email } }: RemoveMem
   const giveBack = async (roles: readonly Lost[]): Promise<void> => {
     try {
       for (const { place, role } of roles) await grantRole(place.id, { userId, role });
-      tellDone(`${email} has the roles of before.`);
+      tellDone(`Restored the roles of ${email}.`);
     } catch (failure) {
       tellTrouble(failure);
     } finally {
@@ -48,7 +48,7 @@ export function RemoveMember({ projectId, member: { userId, email } }: RemoveMem
     {
       changes: [['project', projectId, 'roles'], ...changes(lost)],
       onDone: (_result, roles) =>
-        tellDone(`${email} was removed.`, { label: 'Undo the removal', run: () => void giveBack(roles) }),
+        tellDone(`Removed ${email}.`, { label: 'Undo removal', run: () => void giveBack(roles) }),
     },
   );
   return (
@@ -62,17 +62,17 @@ export function RemoveMember({ projectId, member: { userId, email } }: RemoveMem
           <Trouble error={error} />
         ) : (
           <>
-            <Written>{email}</Written> loses
+            <Written>{email}</Written> will lose
             <ul className="changes">
               {lost.map(({ place, role }) => (
                 <li key={place.id}>
-                  the role {role} in{' '}
+                  the {role} role in{' '}
                   {place.environment === null ? <Written>{place.name}</Written> : <EnvironmentBadge project={place} />}
                 </li>
               ))}
               {closed.length > 0 && (
                 <li>
-                  any role in {closed.map(({ environment }) => environment).join(' and ')}, whose members you do not see
+                  any role in {closed.map(({ environment }) => environment).join(' and ')}, whose members you cannot see
                 </li>
               )}
             </ul>

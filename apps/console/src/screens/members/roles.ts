@@ -3,7 +3,7 @@ import type { Shapes } from '../../api/client';
 export type Role = Shapes['RoleName'];
 
 export const roleChoices: readonly { readonly value: Role; readonly label: string }[] = [
-  { value: 'viewer', label: 'viewer: sees everything' },
-  { value: 'editor', label: 'editor: changes configs' },
-  { value: 'admin', label: 'admin: everything' },
+  { value: 'viewer', label: 'viewer: can view' },
+  { value: 'editor', label: 'editor: can edit configs' },
+  { value: 'admin', label: 'admin: full access' },
 ];

@@ -23,22 +23,22 @@ import { Awaited } from '../../ui/awaited';
 
 interface FirstContentProps {
   readonly schemaId: string;
-  /** Where the draft is kept. */
+  /** The key under which the draft is saved. */
   readonly place: Place;
   readonly onEditing: (editing: ConfigEditing) => void;
   readonly onJudged: (judgement: Judgement) => void;
-  /** Makes rules from values that have none. Missing for those who may not. */
+  /** Generates a schema from the values. Undefined if the user lacks permission. */
   readonly onMakeRules?: (() => void) | undefined;
 }
 
 export interface Judgement {
-  /** Why the text cannot be published. */
+  /** Why the content cannot be published. */
   readonly hindrance: string | undefined;
-  /** False while the node checks what was typed last. */
+  /** False while the latest edit is being validated. */
   readonly isChecked: boolean;
 }
 
-/** Edits the first version, as a form or as text. It begins with what the schema requires. */
+/** Edits the content of a new config, as a form or as JSON. It starts with the fields that the schema requires. */
 export function FirstContent(props: FirstContentProps) {
   return (
     <Awaited answer={useQuery(schemaBundle(props.schemaId))}>
@@ -74,9 +74,9 @@ function Content({
   useEffect(() => onEditing(editing), [editing, onEditing]);
   const [error] = verdict?.errors ?? [];
   const hindrance = !parsed.root
-    ? `It is not JSON yet: ${mistakes[0]?.message}`
+    ? `Invalid JSON: ${mistakes[0]?.message}`
     : !isFinished
-      ? 'Finish what you have begun to type'
+      ? 'Some fields have incomplete input'
       : error
         ? placedErrorInWords(error)
         : undefined;
@@ -92,7 +92,7 @@ function Content({
         {parsed.root ? (
           <ConfigForm document={document} root={parsed.root} schema={bundle} errors={places} isReadOnly={false} isNew />
         ) : (
-          `The text is not JSON: ${mistakes[0]?.message}.`
+          `Invalid JSON: ${mistakes[0]?.message}.`
         )}
       </Tabs.Panel>
       <Tabs.Panel value="json">
@@ -101,10 +101,10 @@ function Content({
       {onMakeRules && hasNoRules(bundle) && (
         <Group gap="sm" mt="lg">
           <Button variant="light" onClick={onMakeRules} disabled={!parsed.root || !isFinished}>
-            Make rules from these values
+            Generate schema from values
           </Button>
-          <Text size="sm" c="dimmed" className="grows">
-            They refuse values of another kind from then on. You see them before they are stored.
+          <Text size="sm" c="dimmed" className="grow">
+            The schema will reject values of another type. You can review it before it is saved.
           </Text>
         </Group>
       )}

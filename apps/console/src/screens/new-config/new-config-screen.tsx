@@ -50,8 +50,8 @@ export function NewConfigScreen() {
       tellDone(`Version ${written.version} published.`);
     },
   });
-  // Given to `mutate`, which does not call it after the user has left this screen: a late answer must not take them
-  // away from another one.
+  // Passed to `mutate`, which skips it once the user has left this screen, so a late response cannot navigate them away
+  // from another screen.
   const onSuccess = (written: { readonly key: string }): void =>
     void navigate({
       to: '/projects/$projectId/configs/$key',
@@ -63,7 +63,7 @@ export function NewConfigScreen() {
     setKey('');
     setSchemaId('');
   };
-  /** The values go on under their new rules. */
+  /** Carries the draft content over to the newly generated schema. */
   const takeRules = (made: string): void => {
     keepDraft({ ...placeOf(`content by ${made}`), baseVersion: 0, text: editing?.document.text ?? '' });
     dropDraft(placeOf(`content by ${schemaId}`));
@@ -71,7 +71,7 @@ export function NewConfigScreen() {
     setSchemaId(made);
     setIsMakingRules(false);
   };
-  const hindrance = !key ? 'It needs a key' : !schemaId ? 'It needs a schema' : judgement.hindrance;
+  const hindrance = !key ? 'Enter a key' : !schemaId ? 'Select a schema' : judgement.hindrance;
   const isChecked = !key || !schemaId || judgement.isChecked;
   const { above, buttons } = useSteadyHeight();
   const { root } = editing?.document.view.get().parsed ?? {};
@@ -82,7 +82,7 @@ export function NewConfigScreen() {
         name={key}
         place={placeOf('rules')}
         values={root}
-        about="Change what is not right, and store them. Other configs can use them too."
+        about="Review the generated schema and save it. Other configs can use it too."
       >
         {(rules) => <StoreRules rules={rules} onStored={takeRules} onBack={() => setIsMakingRules(false)} />}
       </RulesFromValues>
@@ -99,12 +99,12 @@ export function NewConfigScreen() {
       <Stack maw="46rem">
         <TextInput
           label="Key"
-          description="Services ask for it by this name. Letters, digits, dots, dashes and underscores, such as checkout.limits"
+          description="The name that services use to read the config, e.g. checkout.limits. Letters, digits, dots, dashes and underscores only."
           required
           withAsterisk={false}
           autoFocus
           maxLength={255}
-          error={/[^\w.-]/.test(key) && 'Only letters a to z, digits, dots, dashes and underscores'}
+          error={/[^\w.-]/.test(key) && 'Use only letters a to z, digits, dots, dashes and underscores'}
           value={key}
           onChange={(event) => setKey(event.currentTarget.value)}
         />
@@ -112,14 +112,14 @@ export function NewConfigScreen() {
           projectId={projectId}
           value={schemaId || null}
           onChange={(chosen) => {
-            // The text was written for the previous schema.
+            // The content was written for the previous schema.
             setEditing(undefined);
             setSchemaId(chosen ?? '');
           }}
         />
         {!schemaId && mayMakeRules && (
           <Text size="sm" c="dimmed">
-            Without rules, you type the values first. Then you can make rules from them.
+            Without a schema, you can enter the values first and generate a schema from them.
           </Text>
         )}
         {schemaId && (
@@ -159,7 +159,7 @@ export function NewConfigScreen() {
             <EnvironmentSign projectId={projectId} />
           </PublishWays>
         </Stack>
-        {/* Below the buttons, so that they stay in their place when it goes. */}
+        {/* Below the buttons, so that they do not move when it disappears. */}
         {hindrance && (
           <Text size="sm" c="dimmed" ta="end">
             {hindrance}

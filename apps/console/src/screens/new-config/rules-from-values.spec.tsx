@@ -6,10 +6,10 @@ import type { Placed } from '../../json/json-tree';
 import { parseJson } from '../../json/json-tree';
 import { RulesFromValues } from './rules-from-values';
 
-describe('rules from values', () => {
+describe('SchemaGenerator', () => {
   afterEach(() => jest.restoreAllMocks());
 
-  it('keeps what was changed in them when the page is loaded again, until the values are others', async () => {
+  it('keeps edits to the generated schema across a reload, until the values change', async () => {
     answer({});
     const open = (values: string) => {
       const Page = () => (

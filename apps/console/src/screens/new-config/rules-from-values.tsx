@@ -20,47 +20,48 @@ import type { Owner } from '../schemas/owners';
 import { useNewOwner } from '../schemas/owners';
 import { useMistakes } from '../schemas/use-mistakes';
 
-/** Rules as somebody has edited them. */
+/** A generated schema, including the user's edits. */
 export interface MadeRules {
   readonly name: string;
   /** As JSON. */
   readonly text: string;
   readonly owner: Owner | undefined;
-  /** Why they cannot be stored yet. */
+  /** Why it cannot be saved yet. */
   readonly hindrance: string | undefined;
-  /** Called when they are stored: their draft is not needed any more. */
+  /** Call after saving the schema, to delete its draft. */
   readonly onStored: (written: Published) => void;
 }
 
 interface RulesFromValuesProps {
-  /** Of the config. */
+  /** The config's project. */
   readonly projectId: string;
-  /** The name that is proposed for the rules. */
+  /** The suggested schema name. */
   readonly name: string;
-  /** Where their draft is kept. */
+  /** The key under which the schema's draft is saved. */
   readonly place: Place;
   readonly values: Placed;
   readonly about: string;
-  /** What can be done with them. */
+  /** Renders the actions for the schema. */
   readonly children: (rules: MadeRules) => ReactNode;
 }
 
-/** A number that other rules hardly have, because a draft is known by the version that it changes. */
+/** Hashes the generated schema into a pseudo version, because a draft is identified by its base version. */
 const versionOf = (rules: string): number =>
   [...rules].reduce((sum, character) => (Math.imul(sum, 31) + (character.codePointAt(0) ?? 0)) | 0, 0);
 
-/** Makes a schema from the values of a config, and shows it as a table before it is stored. */
+/** Generates a schema from a config's values, and lets the user edit it before it is saved. */
 export function RulesFromValues(props: RulesFromValuesProps) {
   const { projectId, name: proposed, place, values, about, children } = props;
   const [name, setName] = useState(proposed);
   const [owner, setOwner] = useNewOwner(projectId);
   const [search, setSearch] = useState<SchemaSearch>({});
   const [{ editing, shown }] = useState(() => {
-    // Services get a text in the place of each secret, and so do the rules.
+    // Services receive a string in place of each secret reference, so infer a string there.
     const served = withTexts(textOf(values));
     const made = JSON.stringify(schemaFromValues([parseJson(served).root ?? values]));
     const version = versionOf(made);
-    // What was changed in the rules of these values survives a reload. That of other values would hide what these make.
+    // Edits to this generated schema survive a reload. A draft made for other values would hide the new schema, so drop
+    // it.
     if (draftOf(place)?.baseVersion !== version) dropDraft(place);
     return { editing: new ConfigEditing(place, { version, content: new JsonText(made) }), shown: served };
   });
@@ -68,24 +69,24 @@ export function RulesFromValues(props: RulesFromValuesProps) {
   const isFinished = useSubject(editing.document.unfinished).size === 0;
   const mistakes = useMistakes(parsed);
   useEffect(() => editing.follow(), [editing]);
-  // They take the place of values that may be longer, whose last line has the button.
+  // This screen replaces a form that may have been scrolled to its end.
   useEffect(() => void (document.documentElement.scrollTop = 0), []);
   const hindrance = !name
-    ? 'They need a name'
+    ? 'Enter a name'
     : !parsed.root
-      ? 'It is not JSON yet'
+      ? 'Invalid JSON'
       : !isFinished
-        ? 'Finish what you have begun to type'
+        ? 'Some fields have incomplete input'
         : owner === undefined
-          ? 'Say who may change them'
+          ? 'Select an owner'
           : undefined;
   return (
-    <Screen title="Rules from these values" about={about}>
+    <Screen title="Generated schema" about={about}>
       <Stack>
         <Group align="flex-start">
           <TextInput
-            label="Name of the rules"
-            className="grows"
+            label="Schema name"
+            className="grow"
             value={name}
             onChange={(event) => setName(event.currentTarget.value)}
           />
@@ -94,7 +95,7 @@ export function RulesFromValues(props: RulesFromValuesProps) {
         <SchemaEditor
           {...search}
           document={editing.document}
-          label="The rules as JSON"
+          label="Schema as JSON"
           mistakes={mistakes}
           values={shown}
           onTab={setSearch}

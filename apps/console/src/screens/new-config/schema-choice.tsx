@@ -8,21 +8,21 @@ import { useOwnerFor, useSchemaRights } from '../schemas/owners';
 import { useWithoutRules } from './without-rules';
 
 interface SchemaChoiceProps {
-  /** Of the config. */
+  /** The config's project. */
   readonly projectId: string;
   readonly value: string | null;
   readonly onChange: (schemaId: string | null) => void;
 }
 
-/** The field for the schema of a config. */
+/** Selects a config's schema. */
 export function SchemaChoice({ projectId, value, onChange }: SchemaChoiceProps) {
   const [search, setSearch] = useState('');
   const [chosen, setChosen] = useState<string>();
   const wanted = search === chosen ? '' : search;
   const [asked] = useDebouncedValue(wanted, 200);
   const { data: found = [], isPlaceholderData } = useInfiniteQuery(schemas(asked));
-  // The node also searches descriptions. Until it has answered, the list is filtered by name, so that Enter cannot
-  // choose an outdated result.
+  // The node also searches descriptions. Until it responds, filter the list by name, so that Enter cannot pick a stale
+  // result.
   const isAnswered = wanted === asked && !isPlaceholderData;
   const mayCreate = useSchemaRights().mayChange(useOwnerFor(projectId));
   const withoutRules = useWithoutRules(projectId, onChange);
@@ -30,12 +30,12 @@ export function SchemaChoice({ projectId, value, onChange }: SchemaChoiceProps) 
     <div>
       <Select
         label="Schema"
-        description="The rules for its values: every change is checked against them"
-        placeholder="Choose"
+        description="Every change to the config is validated against it"
+        placeholder="Select a schema"
         searchable
         clearable
-        clearButtonProps={{ 'aria-label': 'Choose no schema' }}
-        nothingFoundMessage={wanted ? 'No schema matches' : 'No schemas yet'}
+        clearButtonProps={{ 'aria-label': 'Clear schema' }}
+        nothingFoundMessage={wanted ? 'No matching schemas' : 'No schemas yet'}
         data={found.map(({ id, name }) => ({ value: id, label: name }))}
         filter={isAnswered ? ({ options }) => options : undefined}
         searchValue={search}
@@ -55,7 +55,7 @@ export function SchemaChoice({ projectId, value, onChange }: SchemaChoiceProps) 
           )}
           {withoutRules.isPossible && (
             <Anchor component="button" type="button" size="sm" onClick={withoutRules.choose}>
-              Go on without rules
+              Continue without a schema
             </Anchor>
           )}
         </Group>

@@ -12,7 +12,7 @@ interface StoreRulesProps {
   readonly onBack: () => void;
 }
 
-/** Stores the rules for a config that is created afterwards. */
+/** Saves the generated schema for a config that has not been created yet. */
 export function StoreRules({ rules, onStored, onBack }: StoreRulesProps) {
   const { name, text, owner, hindrance } = rules;
   const store = useChange(
@@ -22,7 +22,7 @@ export function StoreRules({ rules, onStored, onBack }: StoreRulesProps) {
       ),
     {
       changes: [['schemas']],
-      done: () => 'The rules are stored. Now create the config.',
+      done: () => 'Schema saved. Now create the config.',
       onDone: rules.onStored,
       isQuiet: true,
     },
@@ -36,10 +36,10 @@ export function StoreRules({ rules, onStored, onBack }: StoreRulesProps) {
           loading={store.isPending}
           disabled={hindrance !== undefined}
         >
-          Store the rules
+          Save schema
         </Button>
         <Button variant="subtle" color="gray" onClick={onBack}>
-          Back to the values
+          Back to values
         </Button>
         {hindrance && (
           <Text size="sm" c="dimmed">

@@ -7,16 +7,16 @@ import { tellTrouble } from '../../ui/notices';
 import { ownedBy, useNameOfOwner, useOwnerFor, useSchemaRights } from '../schemas/owners';
 
 const anything = 'Anything';
-const description = 'Takes every value. For configs that have no rules yet.';
+const description = 'Accepts any value. For configs that have no schema yet.';
 
-/** Chooses the schema that takes every value. If there is none, those who may do so create one. */
+/** Selects the schema that accepts any value, creating it first if there is none and the user is allowed to. */
 export function useWithoutRules(projectId: string, onChoose: (schemaId: string) => void) {
   const { isAdmin, mayChange } = useSchemaRights();
   const base = useOwnerFor(projectId);
   const ofBase = useNameOfOwner(base);
   const { data: found = [] } = useInfiniteQuery(schemas(anything));
   const free = found.filter(({ name, content }) => name.startsWith(anything) && content.text === 'true');
-  // Those of other projects may get rules one day.
+  // Ignore those of other projects, which may add constraints to them later.
   const known = free.find((each) => each.projectId === null) ?? free.find((each) => each.projectId === base);
   const create = useMutation({
     mutationFn: () => {

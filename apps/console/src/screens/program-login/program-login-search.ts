@@ -1,12 +1,12 @@
 import { sliceWhole } from '@config-guardian/values';
 import { textsIn } from '../../shell/search-texts';
 
-/** With what `cg login` opens the page. */
+/** The URL parameters that `cg login` passes to the page. */
 export interface ProgramLoginSearch {
   readonly code?: string;
-  /** Where the program runs, as it says. */
+  /** The machine name reported by the CLI. */
   readonly machine?: string;
-  /** Where the program waits for the answer, if it runs on the machine of the browser. */
+  /** The loopback port that the CLI listens on, if it runs on the same machine as the browser. */
   readonly port?: string;
 }
 
@@ -17,16 +17,16 @@ const longestName = 100;
 export const machineIn = ({ machine = '' }: ProgramLoginSearch): string =>
   sliceWhole(machine.trim(), 0, longestName) || 'another machine';
 
-/** A code as the node knows it. People may type blanks, hyphens and capitals. */
+/** Normalizes a code. Users may type spaces, hyphens and uppercase letters. */
 export const codeIn = (text: string): string | undefined => {
   const code = text.replace(/[\s-]/g, '').toLowerCase();
   return /^[0-9a-f]{15}$/.test(code) ? code : undefined;
 };
 
-/** `cg` makes only codes that are multiples of 251, so that a wrong digit, or two that are swapped, are noticed. */
+/** `cg` only generates codes that are multiples of 251, so that one wrong digit or two swapped digits are detected. */
 export const isMistyped = (code: string): boolean => BigInt(`0x${code}`) % 251n !== 0n;
 
-/** Where the program on this machine waits. Undefined unless the address has a port and a whole code. */
+/** The local CLI's callback. Undefined unless the URL has a valid port and a complete code. */
 export function waitingIn({ code = '', port = '' }: ProgramLoginSearch) {
   const [given, number] = [codeIn(code), Number(port)];
   const isPort = /^\d{1,5}$/.test(port) && number > 0 && number < 65_536;

@@ -7,7 +7,7 @@ import { codeIn, machineIn, readProgramLoginSearch } from './program-login-searc
 
 const code = '12345689971e100';
 
-describe('the page of `cg login`', () => {
+describe('the `cg login` page', () => {
   afterEach(() => jest.restoreAllMocks());
 
   const open = (address: string) => {
@@ -24,61 +24,61 @@ describe('the page of `cg login`', () => {
     return sent && JSON.parse(String(sent[1]?.body));
   };
 
-  it('asks, and brings the answer to the program that waits on this machine', async () => {
+  it('asks for confirmation, then redirects the grant to the local CLI', async () => {
     const { user, goTo } = open(`?code=${code}&machine=ada-laptop&port=49152`);
     screen.getByText('ada-laptop');
     expect(granted()).toBeUndefined();
-    await user.click(screen.getByRole('button', { name: 'Yes, log in' }));
+    await user.click(screen.getByRole('button', { name: 'Authorize' }));
     await waitFor(() => expect(goTo).toHaveBeenCalledWith('http://127.0.0.1:49152/?answer=a%2Fb'));
     expect(granted()).toEqual({ code, machine: 'ada-laptop', isLocal: true });
   });
 
-  it('tells the program of a no, and the node nothing', async () => {
+  it('reports a denial to the CLI without calling the node', async () => {
     const { user, goTo } = open(`?code=${code}&machine=ada-laptop&port=49152`);
-    await user.click(screen.getByRole('button', { name: 'No' }));
+    await user.click(screen.getByRole('button', { name: 'Deny' }));
     expect(goTo).toHaveBeenCalledWith('http://127.0.0.1:49152/?refused=1');
     expect(granted()).toBeUndefined();
   });
 
   it.each(['', '&port=0', '&port=65536', '&port=80@elsewhere.example', '&port=1e3'])(
-    'has the code typed, and takes none from an address with "%s"',
+    'requires typing the code, and ignores the one in a URL with "%s"',
     async (port) => {
       const { user, goTo } = open(`?code=${code}&machine=build-7${port}`);
       const field = screen.getByRole('textbox', { name: 'Code' });
       expect(field).toHaveProperty('value', '');
-      const button = screen.getByRole('button', { name: 'Log in' });
+      const button = screen.getByRole('button', { name: 'Authorize' });
       await user.type(field, '12345-68997');
       expect(button).toHaveProperty('disabled', true);
       await user.type(field, '-1E100');
       await user.click(button);
-      await screen.findByText('cg may log in now');
-      // The node cannot know whether cg still waits.
-      screen.getByText(/the code came too late/);
+      await screen.findByText('cg is authorized');
+      // The node cannot know whether cg is still waiting.
+      screen.getByText(/the code has expired/);
       expect(granted()).toEqual({ code, machine: 'build-7', isLocal: false });
       expect(goTo).not.toHaveBeenCalled();
     },
   );
 
-  it('refuses a code with a wrong digit, or with two that are swapped, and keeps it', async () => {
+  it('rejects a code with a wrong digit or two swapped digits, and keeps the input', async () => {
     const { user } = open('?machine=build-7');
     const field = screen.getByRole('textbox', { name: 'Code' });
     for (const mistyped of [`f${code.slice(1)}`, `${code.slice(0, -3)}010`]) {
       await user.clear(field);
       await user.type(field, mistyped);
-      screen.getByText('A digit is wrong: compare it with the code in your terminal');
-      expect(screen.getByRole('button', { name: 'Log in' })).toHaveProperty('disabled', true);
+      screen.getByText('This code has a typo. Compare it with the one in your terminal.');
+      expect(screen.getByRole('button', { name: 'Authorize' })).toHaveProperty('disabled', true);
       expect(field).toHaveProperty('value', mistyped);
     }
     expect(granted()).toBeUndefined();
   });
 
-  it('keeps a code of digits as it is in the address', () => {
+  it('keeps a numeric-looking code unchanged in the URL', () => {
     const search = searchOfTexts.parseSearch(`?code=${code}`);
     expect(searchOfTexts.stringifySearch({ ...search, machine: undefined })).toBe(`?code=${code}`);
     expect(searchOfTexts.stringifySearch({})).toBe('');
   });
 
-  it('knows codes as people type them, and no others', () => {
+  it('normalizes typed codes and rejects malformed ones', () => {
     expect([codeIn(' 3F9A2 77bc1-0de44'), codeIn('3f9a277bc10de4'), codeIn('3f9a277bc10de4z')]).toEqual([
       '3f9a277bc10de44',
       undefined,

@@ -9,7 +9,7 @@ import { Written } from '../../ui/written-text';
 import type { ProgramLoginSearch } from './program-login-search';
 import { codeIn, isMistyped, machineIn, waitingIn } from './program-login-search';
 
-// Never sent again by itself: the answer of the first time would be lost, and the code works once.
+// Never retried automatically: the code is single-use, so the first response would be lost.
 const grant = (code: string, machine: string, isLocal: boolean) =>
   dataOf(api.POST('/v1/auth/grants', { body: { code, machine, isLocal } }));
 
@@ -18,7 +18,7 @@ interface ProgramLoginProps {
   readonly goTo: (url: string) => void;
 }
 
-/** Asks whether `cg` may log in as the user of the console. */
+/** Asks the signed-in user to authorize `cg` to log in as them. */
 export function ProgramLogin({ search, goTo }: ProgramLoginProps) {
   const machine = machineIn(search);
   const waiting = waitingIn(search);
@@ -28,12 +28,12 @@ export function ProgramLogin({ search, goTo }: ProgramLoginProps) {
 interface NearbyProps {
   readonly machine: string;
   readonly code: string;
-  /** Where it waits. */
+  /** The CLI's callback URL. */
   readonly url: string;
   readonly goTo: (url: string) => void;
 }
 
-/** The program waits on the machine of this browser, and gets the answer from it. */
+/** The CLI runs on the same machine as the browser, and receives the grant through a redirect. */
 function Nearby({ machine, code, url, goTo }: NearbyProps) {
   const allow = useMutation({
     mutationFn: () => grant(code, machine, true),
@@ -41,28 +41,28 @@ function Nearby({ machine, code, url, goTo }: NearbyProps) {
   });
   return (
     <Stack maw={560}>
-      <What machine={machine}>Say yes only if you have just typed </What>
+      <What machine={machine}>Authorize it only if you just ran </What>
       {allow.error && <Trouble error={allow.error} />}
       <Group>
         <Button onClick={() => allow.mutate()} loading={allow.isPending || allow.isSuccess}>
-          Yes, log in
+          Authorize
         </Button>
         <Button variant="default" onClick={() => goTo(`${url}?refused=1`)}>
-          No
+          Deny
         </Button>
       </Group>
     </Stack>
   );
 }
 
-/** The program runs where there is no browser, and shows a code. */
+/** The CLI runs on a machine without a browser, and displays a code. */
 function Elsewhere({ machine }: { machine: string }) {
   const [text, setText] = useState('');
   const typed = codeIn(text);
   const code = typed !== undefined && isMistyped(typed) ? undefined : typed;
   const mistake = typed
-    ? 'A digit is wrong: compare it with the code in your terminal'
-    : 'Only digits and the letters a to f, 15 in all';
+    ? 'This code has a typo. Compare it with the one in your terminal.'
+    : 'The code has 15 characters: digits and the letters a to f';
   const allow = useMutation({ mutationFn: () => grant(code ?? '', machine, false) });
   const submit = (event: FormEvent): void => {
     event.preventDefault();
@@ -71,24 +71,23 @@ function Elsewhere({ machine }: { machine: string }) {
   if (allow.isSuccess)
     return (
       <div role="status">
-        <Title order={2}>cg may log in now</Title>
+        <Title order={2}>cg is authorized</Title>
         <p>
-          Go on in the terminal on <Written>{machine}</Written>. If nobody is logged in there, the code came too late,
-          after more than five minutes: type cg login again.
+          Return to the terminal on <Written>{machine}</Written>. If it is not logged in, the code has expired (codes
+          last five minutes). Run cg login again.
         </p>
       </div>
     );
   return (
     <form onSubmit={submit}>
       <Stack maw={560}>
-        <What machine={machine}>Type the code only if you see it in your own terminal, after </What>
-        <Alert color="orange" title="Has somebody sent you a code?">
-          Then it is a trick: whoever has sent it would be logged in as you. Close this page, and tell your
-          administrators.
+        <What machine={machine}>Enter a code only if it appeared in your own terminal after you ran </What>
+        <Alert color="orange" title="Did someone send you this code?">
+          That is a phishing attempt: the sender would be logged in as you. Close this page and tell your administrator.
         </Alert>
         <TextInput
           label="Code"
-          description="15 digits and letters, as cg shows them"
+          description="The 15-character code shown by cg"
           required
           withAsterisk={false}
           autoComplete="off"
@@ -100,7 +99,7 @@ function Elsewhere({ machine }: { machine: string }) {
         {allow.error && <Trouble error={allow.error} />}
         <Group>
           <Button type="submit" disabled={!code} loading={allow.isPending}>
-            Log in
+            Authorize
           </Button>
         </Group>
       </Stack>
@@ -116,8 +115,8 @@ function What({ machine, children }: { machine: string; children: ReactNode }) {
       <strong>
         <Written>{machine}</Written>
       </strong>{' '}
-      will be able to do whatever {self ? <Written>{self.email}</Written> : 'you'} may, until you end its login under
-      “My logins”. {children}
+      will be able to do everything that {self ? <Written>{self.email}</Written> : 'you'} can, until you revoke its
+      session under “Sessions and tokens”. {children}
       <span className="code">cg login</span>.
     </p>
   );

@@ -27,9 +27,9 @@ export function CreateProject({ isOpen, onClose }: CreateProjectProps) {
     <Modal
       opened={isOpen}
       onClose={close}
-      title={created ? 'The API key of the project' : 'Create project'}
+      title={created ? 'API key for the new project' : 'Create project'}
       size="lg"
-      // The key is shown only once, so neither a click beside the dialog nor Escape may close it.
+      // The key is shown only once, so neither an outside click nor Escape may close the dialog.
       closeOnClickOutside={!created}
       closeOnEscape={!created}
     >
@@ -60,7 +60,7 @@ function ProjectForm({ onCreated }: { onCreated: (project: Shapes['CreatedProjec
       <Stack>
         <TextInput
           label="Name"
-          description="Of the product or team whose configs it holds, such as shop"
+          description="Usually a product or team name, e.g. shop"
           required
           withAsterisk={false}
           data-autofocus

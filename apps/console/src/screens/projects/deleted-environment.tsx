@@ -8,7 +8,7 @@ interface DeletedEnvironmentProps {
   readonly parentId: string | null;
 }
 
-/** Many projects have an environment of the same name, so its project is named too, to those who may see it. */
+/** Environment names repeat across projects, so also show the project's name if the user has access to it. */
 export function DeletedEnvironment({ environment, parentId }: DeletedEnvironmentProps) {
   const { data: self } = useQuery(me());
   const maySee = self?.isAdmin === true || self?.roles.some(({ projectId }) => projectId === parentId) === true;

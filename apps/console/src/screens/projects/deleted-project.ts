@@ -2,7 +2,7 @@ import { api, dataOf } from '../../api/client';
 import { persistently } from '../../api/persistent-write';
 import type { Deleted } from '../../shell/bring-back';
 
-/** It comes back with its environments. */
+/** Restoring a project also restores its environments. */
 export const deletedProject = ({ id, name }: Pick<Deleted, 'id' | 'name'>): Deleted => ({
   ...{ id, name, changes: [['projects'], ['me'], ['project']] },
   restore: (given) =>

@@ -25,7 +25,7 @@ import { deletedProject } from './deleted-project';
 type LastChange = Shapes['LastChangeDto'];
 const atOnce = 100;
 
-/** The last change of each project. The list is shown without waiting for them. */
+/** The latest change in each project. The list renders without waiting for these. */
 function useLastChanges(projectIds: readonly string[]): ReadonlyMap<string, LastChange> {
   const parts = Array.from({ length: Math.ceil(projectIds.length / atOnce) }, (_, part) =>
     projectIds.slice(part * atOnce, (part + 1) * atOnce),
@@ -37,7 +37,7 @@ function useLastChanges(projectIds: readonly string[]): ReadonlyMap<string, Last
   });
 }
 
-/** A system administrator has the same rights in all projects, with or without a role. */
+/** The role column is hidden if the user has no roles, since a system administrator has full access without one. */
 const hasRoles = (found: readonly Shapes['ProjectDto'][]): boolean => found.some(({ myRole }) => myRole !== null);
 
 const describeLastChange = (change: LastChange | undefined) =>
@@ -60,7 +60,7 @@ export function ProjectsScreen() {
   const count = list.data?.length;
   const last = useLastChanges(list.data?.map(({ id }) => id) ?? []);
   const mayCreate = self?.isAdmin ?? false;
-  // The list may still be that of the previous filter. If it is empty, that does not mean that there are no projects.
+  // The list may still belong to the previous filter, so an empty list does not mean that there are no projects.
   const isFiltered = q !== '' || list.isPlaceholderData;
   const create = (
     <Button leftSection={<Icon name="add" />} onClick={creating.open}>
@@ -80,16 +80,16 @@ export function ProjectsScreen() {
       <Awaited answer={list}>
         {(found) =>
           found.length === 0 ? (
-            <Empty icon="projects" title={isFiltered ? 'No project matches' : 'No projects yet'}>
+            <Empty icon="projects" title={isFiltered ? 'No matching projects' : 'No projects yet'}>
               {isFiltered ? (
-                'Try other words.'
+                'Try different search terms.'
               ) : mayCreate ? (
                 <>
                   <p>A project holds the configs of one product or team, and has an API key for its services.</p>
                   {create}
                 </>
               ) : (
-                'You have no role in any project yet. An administrator can give you one.'
+                'You are not a member of any project yet. Ask an administrator to add you.'
               )}
             </Empty>
           ) : (
@@ -104,7 +104,7 @@ export function ProjectsScreen() {
               <tbody>
                 {found.map(({ id, name, description, myRole }) => (
                   <tr key={id}>
-                    <td className="leads">
+                    <td className="row-link">
                       <TextLink to="/projects/$projectId/configs" params={{ projectId: id }} fw={600}>
                         <Brief text={name} />
                       </TextLink>
@@ -115,7 +115,7 @@ export function ProjectsScreen() {
                       )}
                     </td>
                     {hasRoles(found) && (
-                      <td className="least" data-label="Your role">
+                      <td className="col-narrow" data-label="Your role">
                         {myRole ?? 'administrator'}
                       </td>
                     )}

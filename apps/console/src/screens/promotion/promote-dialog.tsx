@@ -26,11 +26,11 @@ import { sourceFor } from './way-of-configs';
 
 interface PromoteDialogProps {
   readonly family: Pick<Family, 'here' | 'all'>;
-  /** The environments to which the configs can be promoted, the nearest first. */
+  /** The possible target environments, nearest first. */
   readonly targets: readonly Project[];
-  /** If given, only these configs are promoted, and all of them. */
+  /** If set, exactly these configs are promoted. */
   readonly keys?: readonly string[];
-  /** Where the configs come from, if that is not the usual place. */
+  /** Overrides the default source. */
   readonly source?: Project | undefined;
   readonly onPromoted?: (target: Project) => void;
   readonly onClose: () => void;
@@ -43,7 +43,7 @@ const isDryRun = (changeset: Changeset): changeset is DryRun => !('id' in change
 const promote = (projectId: string, body: Shapes['PromoteDto'], header: { 'Idempotency-Key'?: string } = {}) =>
   dataOf(api.POST('/v1/projects/{projectId}/promotions', { params: { path: { projectId }, header }, body }));
 
-/** A promotion may contain ten thousand configs, and nobody reads that many. */
+/** A promotion can contain ten thousand configs, so render them in pages. */
 const atOnce = 100;
 
 const nameOf = (keys: readonly string[]): string => (keys.length === 1 ? String(keys[0]) : `${keys.length} configs`);
@@ -51,12 +51,12 @@ const nameOf = (keys: readonly string[]): string => (keys.length === 1 ? String(
 const choicesOf = (projects: readonly Project[]) =>
   projects.map((project) => ({ value: project.id, label: environmentOf(project) }));
 
-/** Shows what a promotion would change and what the environment keeps, and promotes the configs that somebody ticks. */
+/** Previews a promotion, including the overrides that the target keeps, and promotes the selected configs. */
 export function PromoteDialog({ family, targets, keys, source: given, onPromoted, onClose }: PromoteDialogProps) {
   const { here, all } = family;
   const [targetId, setTargetId] = useState(targets[0]?.id ?? '');
   const target = targets.find(({ id }) => id === targetId);
-  /** Undefined until somebody chooses another one than the usual. */
+  /** Undefined until the user picks a source other than the default. */
   const [chosenSource, setChosenSource] = useState(given?.id);
   const others = all.filter(({ id }) => id !== targetId);
   const source = others.find(({ id }) => id === chosenSource) ?? (target ? sourceFor(target, here, all) : here);
@@ -74,14 +74,14 @@ export function PromoteDialog({ family, targets, keys, source: given, onPromoted
   const items = preview.data?.changesets.filter(isDryRun).flatMap(({ items: each }) => each) ?? [];
   const isChosen = (key: string): boolean => keys !== undefined || ticked.has(key);
   const chosen = items.filter(({ key }) => isChosen(key));
-  // Refused configs come first, because they prevent the whole promotion.
+  // List invalid configs first, because they block the whole promotion.
   const inOrder = [...items.filter(isRefused), ...items.filter((item) => !isRefused(item))];
   const what = nameOf(keys ?? chosen.map(({ key }) => key));
-  // The project and its other environments show this one too, so their data are read again.
+  // The base project and the other environments also display this one, so refetch their data too.
   const changes = all.map(({ id }) => ['project', id]);
   const run = useChange(
     (emergency: string | undefined, header) => {
-      // Fails if a config has changed since the preview.
+      // Makes the promotion fail if a config has changed since the preview.
       const expected = chosen.map(({ key, baseVersion, previousVersion }) => ({
         ...{ key, baseVersion: Number(baseVersion), previousVersion },
       }));
@@ -96,12 +96,12 @@ export function PromoteDialog({ family, targets, keys, source: given, onPromoted
         if (target) onPromoted?.(target);
         const ids = changesets.flatMap((changeset) => (isDryRun(changeset) ? [] : changeset.id));
         tellDone(`${what} promoted to ${target?.environment}.`, {
-          label: 'Undo the promotion',
+          label: 'Undo promotion',
           run: () =>
             void takeBack(ids, {
               changes,
-              done: `${target?.environment} is as it was before.`,
-              wanted: (id) => requestedUndo(id, { title: `Undo the promotion to ${target?.environment}`, note: '' }),
+              done: `Undid the promotion to ${target?.environment}.`,
+              wanted: (id) => requestedUndo(id, { title: `Undo promotion to ${target?.environment}`, note: '' }),
             }),
         });
       },
@@ -132,7 +132,7 @@ export function PromoteDialog({ family, targets, keys, source: given, onPromoted
             onChange={(next) => {
               if (!next) return;
               setTargetId(next);
-              // What was ticked belongs to the changes that were shown.
+              // The selection applied to the previous preview.
               setTicked(new Set());
             }}
           />
@@ -155,8 +155,9 @@ export function PromoteDialog({ family, targets, keys, source: given, onPromoted
         {preview.data && items.length === 0 && (
           <Text>
             {from
-              ? `Nothing to promote. What ${from} has of its own stays there: to bring it further, change it in the base and promote that.`
-              : 'Everything is there already.'}
+              ? `Nothing to promote. Overrides in ${from} are never promoted. To roll one out, change the value in ` +
+                'the base project and promote that.'
+              : 'Nothing to promote. Everything is up to date.'}
           </Text>
         )}
         {!keys && items.length > 1 && (
@@ -187,7 +188,7 @@ export function PromoteDialog({ family, targets, keys, source: given, onPromoted
         )}
         {kept.length > 0 && (
           <div>
-            <b>Stays as it is in {target?.environment}</b>
+            <b>Not promoted, because overridden in {target?.environment}</b>
             <ul className="changes">
               {kept.slice(0, atOnce).map(({ key, pointer, value, combines, isCut }) => (
                 <li key={key + pointer}>
@@ -200,7 +201,7 @@ export function PromoteDialog({ family, targets, keys, source: given, onPromoted
             </ul>
           </div>
         )}
-        {isDraft && <Text>What you have edited and not published does not go with it.</Text>}
+        {isDraft && <Text>Your unpublished drafts are not included.</Text>}
         <DeletionsAmong items={chosen} />
         {items.length > 0 && <NoteInput value={note} onChange={setNote} />}
         <PublishWays
@@ -211,10 +212,12 @@ export function PromoteDialog({ family, targets, keys, source: given, onPromoted
           isPublishing={run.isPending}
           error={
             isOutdated
-              ? new Error('Some of this has changed since you saw it. Look again: this is how it is now.')
+              ? new Error(
+                  'Some configs changed after you opened this preview. It has been refreshed, so review it again.',
+                )
               : run.error
           }
-          hindrance={items.length > 0 && chosen.length === 0 ? 'Choose at least one' : undefined}
+          hindrance={items.length > 0 && chosen.length === 0 ? 'Select at least one config' : undefined}
           disabled={chosen.length === 0 || chosen.some(isRefused)}
           wanted={() => ({
             title: shortTitle(`Promote ${what} to ${target?.environment}`),

@@ -10,14 +10,14 @@ import { Written } from '../../ui/written-text';
 
 type Item = Shapes['ChangesetDryRunDto']['items'][number];
 
-/** A dry run of a change that has to wait for approvals says so in each item. */
+/** A dry run of a change that requires approval reports this as an error on each item. */
 const isAboutApproval = ({ keyword }: { readonly keyword?: string }): boolean => keyword === 'approval-required';
 export const needsApproval = ({ errors }: Pick<Item, 'errors'>): boolean => errors.some(isAboutApproval);
 export const isRefused = ({ errors }: Pick<Item, 'errors'>): boolean => !errors.every(isAboutApproval);
 
 const intoContent = /^.*?\/content(?=\/|$)/;
 
-/** Why it would be refused, each reason once. */
+/** The distinct reasons why the item would be rejected. */
 const refusalsOf = ({ errors }: Pick<Item, 'errors'>): readonly string[] => [
   ...new Set(
     errors
@@ -33,17 +33,17 @@ const refusalsOf = ({ errors }: Pick<Item, 'errors'>): readonly string[] => [
 interface PromotedConfigProps {
   readonly item: Item;
   readonly isChosen: boolean;
-  /** Undefined if there is nothing to choose. */
+  /** Undefined if the item is not selectable. */
   readonly onChoose: ((isWanted: boolean) => void) | undefined;
-  /** It would be refused, so that nobody can choose it. */
+  /** Whether selection is disabled because the item would be rejected. */
   readonly isLocked?: boolean;
 }
 
-export const fates: Readonly<Record<string, string>> = { create: 'is new', delete: 'is deleted' };
+export const fates: Readonly<Record<string, string>> = { create: 'will be created', delete: 'will be deleted' };
 
 const nothing = parseJson('{}').root;
 
-/** For a new config, the node returns the whole value as one change. Separate members are easier to read. */
+/** The node returns a new config as a single change. Split it into fields, which are easier to read. */
 function shownChanges({ operation, changes }: Pick<Item, 'operation' | 'changes'>) {
   const added = operation === 'create' ? parseJson(changes[0]?.after?.text ?? '').root : undefined;
   return nothing && added && kindOf(added) === 'object' ? changesBetween(nothing, added) : toChanges(changes);
@@ -54,7 +54,7 @@ interface ItemChangesProps {
   readonly isChosen?: boolean;
 }
 
-/** What changes in one config, and why that would be refused, if so. */
+/** The changes to one config, and any validation errors. */
 export function ItemChanges({ item, isChosen = true }: ItemChangesProps) {
   const { operation, previousSchema, schema, sourceUntil } = item;
   const refusals = refusalsOf(item);
@@ -62,20 +62,21 @@ export function ItemChanges({ item, isChosen = true }: ItemChangesProps) {
     <>
       {operation !== 'delete' && <ChangeList schemas={[previousSchema, schema]} changes={shownChanges(item)} />}
       {sourceUntil !== undefined && (
-        <span className="wrong">
-          Where it comes from, this is taken back at <Moment time={sourceUntil} timeZone={null} />. Here it would stay.
+        <span className="error">
+          In the source, this change expires at <Moment time={sourceUntil} timeZone={null} />. Here it would be
+          permanent.
         </span>
       )}
       {isChosen && refusals.length > 0 && (
-        <Trouble title="This would be refused" error={new Error(refusals.join('. '))} />
+        <Trouble title="This change would be rejected" error={new Error(refusals.join('. '))} />
       )}
     </>
   );
 }
 
-/** In one line, because many may be refused for the same reason. */
+/** Compact, because many configs may be rejected for the same reason. */
 const Refusals = ({ item }: { readonly item: Pick<Item, 'errors'> }) => (
-  <span className="wrong">
+  <span className="error">
     {refusalsOf(item).map((words) => (
       <span key={words}>
         <Written>{words}</Written>.{' '}
@@ -84,7 +85,7 @@ const Refusals = ({ item }: { readonly item: Pick<Item, 'errors'> }) => (
   </span>
 );
 
-/** One config of a preview: its changes, its schema, and the reasons why it would be refused. */
+/** One config in a preview: its changes, its schema and any validation errors. */
 export function PromotedConfig({ item, isChosen, onChoose, isLocked = false }: PromotedConfigProps) {
   const { key, operation } = item;
   const name = (

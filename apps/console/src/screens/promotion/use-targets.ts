@@ -3,8 +3,8 @@ import { me } from '../../api/queries';
 import type { Family, Project } from '../../shell/family';
 
 /**
- * The environments to which the user may promote: those in which they may change configs, if they also see the project
- * itself.
+ * The environments that the user can promote to: those they can edit, provided they also have access to the base
+ * project.
  */
 export function useTargets(family: Family | undefined): readonly Project[] {
   const { data: self } = useQuery(me());

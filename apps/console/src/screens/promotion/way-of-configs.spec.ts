@@ -8,20 +8,20 @@ const [base, test, staging, production] = [null, 'test', 'staging', 'production'
 ];
 const all = [base, production, staging, test];
 
-describe('a promotion', () => {
-  it('brings to production what staging has tried, and to staging what was tested', () => {
+describe('the default source of a promotion', () => {
+  it('is the preceding stage', () => {
     expect(sourceFor(production, base, all)).toBe(staging);
     expect(sourceFor(staging, base, all)).toBe(test);
     expect(sourceFor(test, base, all)).toBe(base);
     expect(sourceFor(production, base, [base, production])).toBe(base);
   });
 
-  it('begins where one stands, if that is on the way', () => {
+  it('is the current environment if it precedes the target', () => {
     expect(sourceFor(production, test, all)).toBe(test);
     expect(sourceFor(staging, production, all)).toBe(test);
   });
 
-  it('begins in the project where names say nothing about the way', () => {
+  it('is the base project if the names imply no order', () => {
     const [eu, us] = [aPlace('eu'), aPlace('us')];
     expect(sourceFor(eu, base, [base, eu, us])).toBe(base);
     expect(sourceFor(production, base, [base, eu, production])).toBe(base);

@@ -2,8 +2,8 @@ import type { Project } from '../../shell/family';
 import { stageOf } from '../../ui/environment';
 
 /**
- * Where a promotion to this environment begins: with what the environment before it has tried, or in the project itself.
- * Somebody who stands in an earlier environment promotes from there.
+ * The default source of a promotion: the current environment if it precedes the target, otherwise the preceding stage
+ * or the base project.
  */
 export function sourceFor(target: Project, here: Project, all: readonly Project[]): Project {
   const isBefore = (project: Project): boolean => stageOf(project) < stageOf(target);

@@ -2,7 +2,7 @@ import { Stack, Text } from '@mantine/core';
 import type { Shapes } from '../../api/client';
 import { emergencies, numbers } from './protection-form';
 
-/** Those who may not change it read it: fields that nobody can use have little contrast. */
+/** A read-only view for users who cannot change protection. Disabled inputs would have poor contrast. */
 export function ProtectionFacts({
   present: { approvals, undoHours, emergency },
 }: {
@@ -13,19 +13,19 @@ export function ProtectionFacts({
   return (
     <Stack>
       <dl className="facts">
-        <dt>Who has to approve a change?</dt>
+        <dt>Required approvals</dt>
         <dd>{said(numbers, String(approvals))}</dd>
         {approvals > 0 && (
           <>
-            <dt>Hours of undo without an approval</dt>
+            <dt>Undo window (hours)</dt>
             <dd>{undoHours}</dd>
-            <dt>Who may publish alone in an emergency?</dt>
+            <dt>Who can make emergency changes</dt>
             <dd>{said(emergencies, emergency)}</dd>
           </>
         )}
       </dl>
       <Text size="sm" c="dimmed">
-        Administrators of the project can change that.
+        Project admins can change these settings.
       </Text>
     </Stack>
   );

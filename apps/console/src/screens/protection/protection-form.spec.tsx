@@ -3,7 +3,7 @@ import { screen } from '@testing-library/react';
 import { answer, draw } from '../../../test/draw';
 import { ProtectionForm } from './protection-form';
 
-describe('the protection of a project', () => {
+describe('ProtectionForm', () => {
   afterEach(() => jest.restoreAllMocks());
 
   const open = (may: 'strengthen' | 'weaken') => {
@@ -14,23 +14,23 @@ describe('the protection of a project', () => {
   };
   const save = () => screen.getByRole('button', { name: 'Save' });
 
-  it('is made stronger by administrators of the project, and weaker only by those of the system', async () => {
+  it('lets project admins strengthen protection but not weaken it', async () => {
     const { user } = open('strengthen');
-    const hours = screen.getByLabelText('Hours of undo');
+    const hours = screen.getByLabelText('Undo window (hours)');
     await user.type(hours, '0');
     expect(save()).toHaveProperty('disabled', true);
-    screen.getByText('Only a system administrator can make it weaker');
+    screen.getByText('Only a system administrator can weaken protection');
     await user.clear(hours);
     await user.type(hours, '2');
-    await user.click(screen.getByRole('radio', { name: 'Nobody' }));
+    await user.click(screen.getByRole('radio', { name: 'No one' }));
     await user.click(save());
     const [, sent] = jest.mocked(fetch).mock.calls.find(([, { method } = {}]) => method === 'PUT') ?? [];
     expect(JSON.parse(String(sent?.body))).toEqual({ approvals: 2, undoHours: 2, emergency: 'nobody' });
   });
 
-  it('says which hours it takes', async () => {
+  it('shows the valid range of the undo window', async () => {
     const { user } = open('weaken');
-    await user.type(screen.getByLabelText('Hours of undo'), '00');
-    screen.getByText('Hours are a whole number from 0 to 720');
+    await user.type(screen.getByLabelText('Undo window (hours)'), '00');
+    screen.getByText('The undo window must be a whole number from 0 to 720');
   });
 });

@@ -11,21 +11,21 @@ import { Trouble } from '../../ui/trouble';
 type Protection = Shapes['ProtectionDto'];
 
 export const numbers = [
-  { value: '0', label: 'nobody: each editor publishes alone' },
-  { value: '1', label: '1 other person' },
-  ...[2, 3, 4, 5].map((count) => ({ value: String(count), label: `${count} other people` })),
+  { value: '0', label: 'None: editors publish directly' },
+  { value: '1', label: '1 approval' },
+  ...[2, 3, 4, 5].map((count) => ({ value: String(count), label: `${count} approvals` })),
 ];
 
 export const emergencies: readonly { readonly value: Protection['emergency']; readonly label: string }[] = [
-  { value: 'nobody', label: 'Nobody' },
-  { value: 'admin', label: 'Administrators of the project' },
-  { value: 'editor', label: 'Editors too' },
+  { value: 'nobody', label: 'No one' },
+  { value: 'admin', label: 'Project admins' },
+  { value: 'editor', label: 'Project admins and editors' },
 ];
 
 const mostHours = 720;
 const reach = (protection: Protection): number => emergencies.findIndex(({ value }) => value === protection.emergency);
 
-/** Whether the second one lets more pass than the first. */
+/** Whether `next` allows anything that `current` does not. */
 export const isWeaker = (held: Protection, next: Protection): boolean =>
   held.approvals > 0 &&
   (next.approvals < held.approvals || next.undoHours > held.undoHours || reach(next) > reach(held));
@@ -33,7 +33,7 @@ export const isWeaker = (held: Protection, next: Protection): boolean =>
 interface ProtectionFormProps {
   readonly projectId: string;
   readonly present: Protection;
-  /** Project administrators protect. Only system administrators make a protection weaker. */
+  /** Project admins can strengthen protection. Only system administrators can weaken it. */
   readonly may: 'strengthen' | 'weaken';
 }
 
@@ -50,7 +50,7 @@ export function ProtectionForm({ projectId, present, may }: ProtectionFormProps)
     },
     {
       changes: [['project', projectId, 'protection'], ['requests']],
-      done: (_result, { approvals }) => (approvals > 0 ? 'The protection was changed.' : 'The protection was lifted.'),
+      done: (_result, { approvals }) => (approvals > 0 ? 'Protection updated.' : 'Protection removed.'),
       isQuiet: true,
     },
   );
@@ -60,11 +60,11 @@ export function ProtectionForm({ projectId, present, may }: ProtectionFormProps)
   const isSame = JSON.stringify(wanted) === JSON.stringify(present) || wanted.approvals + present.approvals === 0;
   const hindrance =
     isProtected && !isWhole
-      ? `Hours are a whole number from 0 to ${mostHours}`
+      ? `The undo window must be a whole number from 0 to ${mostHours}`
       : isSame
         ? 'No changes'
         : may !== 'weaken' && isWeaker(present, wanted)
-          ? 'Only a system administrator can make it weaker'
+          ? 'Only a system administrator can weaken protection'
           : undefined;
   const submit = (event: FormEvent): void => {
     event.preventDefault();
@@ -74,8 +74,8 @@ export function ProtectionForm({ projectId, present, may }: ProtectionFormProps)
     <form onSubmit={submit}>
       <Stack maw="36rem" gap="lg">
         <Select
-          label="Who has to approve a change?"
-          description="Nobody approves their own changes, administrators neither."
+          label="Required approvals"
+          description="Authors cannot approve their own changes, even if they are administrators."
           data={numbers}
           allowDeselect={false}
           value={String(next.approvals)}
@@ -84,15 +84,15 @@ export function ProtectionForm({ projectId, present, may }: ProtectionFormProps)
         {isProtected && (
           <>
             <TextInput
-              label="Hours of undo"
-              description="For so long after a change, whoever may undo it needs no approval for that."
+              label="Undo window (hours)"
+              description="Within this time after a change, undoing it does not require approval."
               inputMode="numeric"
               value={hours}
               onChange={(event) => setHours(event.currentTarget.value.trim())}
             />
             <Radio.Group
-              label="Who may publish alone in an emergency?"
-              description="They say why, and everybody sees it here until somebody else has looked at the change."
+              label="Who can make emergency changes"
+              description="An emergency change bypasses approval. It requires a reason, and stays flagged until another editor acknowledges it."
               value={next.emergency}
               onChange={(emergency) => setNext({ ...next, emergency: emergency as Protection['emergency'] })}
             >
@@ -105,8 +105,7 @@ export function ProtectionForm({ projectId, present, may }: ProtectionFormProps)
           </>
         )}
         <Text size="sm" c="dimmed">
-          Administrators of the project can protect it. Only system administrators can make the protection weaker or
-          lift it.
+          Project admins can turn on protection. Only system administrators can weaken or remove it.
         </Text>
         {save.error && <Trouble error={save.error} />}
         <Group>

@@ -7,7 +7,7 @@ import { Screen } from '../../ui/screen';
 import { ProtectionFacts } from './protection-facts';
 import { ProtectionForm } from './protection-form';
 
-/** How many people have to agree before a config here changes. */
+/** Configures how many approvals a config change requires. */
 export function ProtectionScreen() {
   const { projectId } = useParams({ from: '/projects/$projectId/protection' });
   const rules = useQuery(protection(projectId));
@@ -15,7 +15,7 @@ export function ProtectionScreen() {
   return (
     <Screen
       title="Protection"
-      about="In a protected project, configs change only when other people have approved that. Each environment has a protection of its own."
+      about="In a protected project, config changes require approval. Each environment has its own protection settings."
     >
       <Awaited answer={rules}>
         {(present) => (

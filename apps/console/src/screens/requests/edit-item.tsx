@@ -33,7 +33,7 @@ interface EditItemProps {
   readonly onEdited: (item: Item, edited: EditedItem) => void;
 }
 
-/** The config as the request would make it, in the editor of the config itself. */
+/** Edits the content that a change request proposes for one config, using the regular config editor. */
 export function EditItem({ requestId, item, onEdited }: EditItemProps) {
   const { projectId, key, expectedVersion, operation, content } = item;
   const isNew = operation === 'create';
@@ -63,11 +63,11 @@ function Editor({ item, current, editing, onEdited }: EditorProps) {
   const isUnfinished = useSubject(editing.document.unfinished).size > 0;
   const { isOutdated, isChecked, errors } = state;
   const hindrance = isUnfinished
-    ? 'Finish what you have begun to type'
+    ? 'Some fields have incomplete input'
     : isOutdated
       ? 'Merge the newer version first'
       : errors.length > 0
-        ? 'Mend what is wrong first'
+        ? 'Fix the errors first'
         : undefined;
   useEffect(() => onEdited(item, { editing, hindrance, isChecked }), [editing, hindrance, isChecked]);
   return (
@@ -84,7 +84,7 @@ function Editor({ item, current, editing, onEdited }: EditorProps) {
         </Tabs.List>
         <Tabs.Panel value="form">
           {!state.root
-            ? `The text is not JSON: ${errors[0]?.message}.`
+            ? `Invalid JSON: ${errors[0]?.message}.`
             : (schema === null || !isPending) && (
                 <SecretsHere projectId={item.projectId}>
                   <ConfigForm

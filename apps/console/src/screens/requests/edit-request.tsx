@@ -20,10 +20,10 @@ import { RequestPlace } from './request-place';
 type Item = WholeRequest['items'][number];
 const nameOf = ({ projectId, key }: Pick<Item, 'projectId' | 'key'>): string => `${projectId} ${key}`;
 
-/** With more configs, each is opened when somebody asks for it. */
+/** With more configs than this, each editor opens on demand. */
 const mostOpen = 3;
 
-/** What the request asks for in one config, with what its author has changed. */
+/** The change request's item for one config, including the author's edits. */
 function wantedItem(item: Item, edited: EditedItem | undefined): WantedItem {
   const { projectId, key, operation, currentVersion, schema, previousSchema } = item;
   const place = { projectId, key };
@@ -41,7 +41,7 @@ function wantedItem(item: Item, edited: EditedItem | undefined): WantedItem {
   };
 }
 
-/** Changes the content, the times and the title of a request. It needs new approvals then. */
+/** Edits a change request's content, schedule and title. Saving resets its approvals. */
 export function EditRequest({ request }: { request: WholeRequest }) {
   const { id, items, approvalsNeeded } = request;
   const navigate = useNavigate();
@@ -65,7 +65,7 @@ export function EditRequest({ request }: { request: WholeRequest }) {
     {
       changes: [],
       isQuiet: true,
-      done: () => (approvalsNeeded > 0 ? 'Saved. It needs new approvals.' : 'Saved.'),
+      done: () => (approvalsNeeded > 0 ? 'Saved. The change request needs to be approved again.' : 'Saved.'),
       onDone: (saved) => {
         for (const { editing } of edited.values()) editing.discard();
         spreadRequest(saved);
@@ -75,7 +75,7 @@ export function EditRequest({ request }: { request: WholeRequest }) {
   );
   const all = [...edited.values()];
   const wrong = all.find(({ hindrance }) => hindrance !== undefined)?.hindrance;
-  const hindrance = title.trim() === '' ? 'It needs a title' : (mistakeIn(times, request) ?? wrong);
+  const hindrance = title.trim() === '' ? 'Enter a title' : (mistakeIn(times, request) ?? wrong);
   const isChecked = all.every((each) => each.isChecked);
   const { decide, isWaiting } = useDecision(isChecked, () => void (hindrance === undefined && save.mutate(undefined)));
   return (
@@ -98,7 +98,7 @@ export function EditRequest({ request }: { request: WholeRequest }) {
               <RequestPlace projectId={item.projectId} />
             </Group>
             {item.operation === 'delete' ? (
-              'It is deleted.'
+              'This config will be deleted.'
             ) : isOpen(item) ? (
               <EditItem requestId={id} item={item} onEdited={onEdited} />
             ) : (

@@ -3,12 +3,12 @@ import { screen } from '@testing-library/react';
 import { draw } from '../../../test/draw';
 import { RejectRequest } from './reject-request';
 
-it('nobody rejects a request without a reason', async () => {
+it('requires a reason to reject a change request', async () => {
   const rejected = jest.fn();
   const { user } = draw(<RejectRequest title="cart: port" onReject={rejected} onClose={() => undefined} />);
   const button = screen.getByRole('button', { name: 'Reject' });
   expect(button).toHaveProperty('disabled', true);
-  await user.type(screen.getByLabelText('Why?'), ' Too much. ');
+  await user.type(screen.getByLabelText('Reason'), ' Too much. ');
   await user.click(button);
   expect(rejected).toHaveBeenCalledWith('Too much.');
 });

@@ -9,7 +9,7 @@ interface RejectRequestProps {
   readonly onClose: () => void;
 }
 
-/** Asks for the reason, because the author has to know what to do about it. */
+/** Requires a reason, so that the author knows what to fix. */
 export function RejectRequest({ title, onReject, onClose }: RejectRequestProps) {
   const [reason, setReason] = useState('');
   const submit = (event: FormEvent): void => {
@@ -22,8 +22,8 @@ export function RejectRequest({ title, onReject, onClose }: RejectRequestProps) 
       <form onSubmit={submit}>
         <Stack>
           <Textarea
-            label="Why?"
-            description="Its author reads this, and can edit the request."
+            label="Reason"
+            description="The author will see this and can edit the change request."
             autosize
             minRows={2}
             maxLength={500}
@@ -35,7 +35,7 @@ export function RejectRequest({ title, onReject, onClose }: RejectRequestProps) 
             <Button variant="default" onClick={onClose}>
               Back
             </Button>
-            <ChangeButton type="submit" color="red" hindrance={reason.trim() === '' ? 'Say why' : undefined}>
+            <ChangeButton type="submit" color="red" hindrance={reason.trim() === '' ? 'Enter a reason' : undefined}>
               Reject
             </ChangeButton>
           </Group>

@@ -17,23 +17,23 @@ import { UndoChangeset } from '../changes/undo-changeset';
 import { RejectRequest } from './reject-request';
 
 const done: Readonly<Record<Decision, string>> = {
-  approve: 'You have approved it.',
-  reject: 'It was rejected. Its author can edit it.',
-  withdraw: 'The request was withdrawn.',
-  update: 'It is up to date, and needs new approvals.',
-  publish: 'It is published.',
-  seen: 'You have confirmed that you looked at it.',
+  approve: 'Change request approved.',
+  reject: 'Change request rejected. Its author can edit it.',
+  withdraw: 'Change request withdrawn.',
+  update: 'Change request updated. It needs to be approved again.',
+  publish: 'Change request published.',
+  seen: 'Emergency change acknowledged.',
 };
 
 interface RequestActionsProps {
   readonly request: WholeRequest;
-  /** Of the content that the reader has read. */
+  /** Hash of the content that the user has reviewed. */
   readonly hash: string;
-  /** Gets the hash of what they have read since. */
+  /** Called with the new hash once the user has seen newer content. */
   readonly onRead: (hash: string) => void;
 }
 
-/** What the user can do with the request now, as the node says. */
+/** The actions that the node currently allows the user to take on a change request. */
 export function RequestActions({ request, hash, onRead }: RequestActionsProps) {
   const { id, title, actions, projectIds } = request;
   const [projectId = ''] = projectIds;
@@ -61,14 +61,15 @@ export function RequestActions({ request, hash, onRead }: RequestActionsProps) {
       { decision, ...(note && { note }) },
       {
         onError: (refused) => {
-          // It has changed, or something else has. The page shows how it is now, and the user decides again.
+          // The change request or a config has changed. Refetch it, so that the user can decide again.
           void queries.refetchQueries(requestQuery(id));
           if (decision === 'update' && hasCode(refused, 'version-conflict')) edit();
         },
       },
     );
   const go = (decision: Decision) => () => send(decision);
-  // The button of a decision often goes with it. Keyboard users continue in the page, and not at its beginning.
+  // A decision often removes its own button. Move the focus to the content, so that keyboard users do not restart at
+  // the top of the page.
   useEffect(() => {
     if (!isDecided) return;
     setIsDecided(false);
@@ -80,8 +81,10 @@ export function RequestActions({ request, hash, onRead }: RequestActionsProps) {
     return (
       <div className="below">
         <div className="edit-bar" role="alert">
-          <span className="grows">It was edited while you were reading. Above you see how it is now.</span>
-          <Button onClick={() => onRead(request.hash)}>I have read it</Button>
+          <span className="grow">
+            This change request was edited while you were reviewing it. The latest version is shown above.
+          </span>
+          <Button onClick={() => onRead(request.hash)}>I have reviewed it</Button>
         </div>
       </div>
     );
@@ -95,7 +98,7 @@ export function RequestActions({ request, hash, onRead }: RequestActionsProps) {
             <ConfirmButton
               label="Withdraw"
               size="sm"
-              question="Nobody can approve or publish it any more."
+              question="It can no longer be approved or published once withdrawn."
               onConfirm={go('withdraw')}
             />
           )}
@@ -117,7 +120,7 @@ export function RequestActions({ request, hash, onRead }: RequestActionsProps) {
           )}
           {may('update') && (
             <ChangeButton {...usual} onClick={go('update')}>
-              Bring up to date
+              Update to latest
             </ChangeButton>
           )}
           {may('publish') && (
@@ -127,7 +130,7 @@ export function RequestActions({ request, hash, onRead }: RequestActionsProps) {
           )}
           {may('seen') && (
             <ChangeButton {...usual} onClick={go('seen')}>
-              I have looked at it
+              Acknowledge
             </ChangeButton>
           )}
           {request.state === 'published' && request.emergency === null && (
@@ -142,7 +145,7 @@ export function RequestActions({ request, hash, onRead }: RequestActionsProps) {
   );
 }
 
-/** A published request is a changeset with the same id. */
+/** A published change request becomes a changeset with the same ID. */
 function Undo({ projectId, changesetId }: { projectId: string; changesetId: string }) {
   const { data: made } = useQuery(changeset(changesetId));
   const { data: may } = useQuery(permissions(projectId));

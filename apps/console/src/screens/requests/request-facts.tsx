@@ -8,19 +8,19 @@ import { Written } from '../../ui/written-text';
 import { problemOf } from './request-problem';
 
 const happened: Readonly<Record<WholeRequest['events'][number]['type'], string>> = {
-  opened: 'Asked for',
+  opened: 'Opened',
   edited: 'Edited',
   approved: 'Approved',
   rejected: 'Rejected',
   withdrawn: 'Withdrawn',
   published: 'Published',
-  failed: 'Could not be published',
-  ended: 'Taken back',
-  emergency: 'Published without approval',
-  seen: 'Looked at',
+  failed: 'Failed to publish',
+  ended: 'Expired',
+  emergency: 'Published as an emergency change',
+  seen: 'Acknowledged',
 };
 
-/** Why it cannot be published now. Nothing if it can, or is. */
+/** Explains why the change request cannot be published right now, if there is a reason. */
 export function Problem({ request }: { request: WholeRequest }) {
   const { state, isBehind } = request;
   const problem = problemOf(request);
@@ -33,14 +33,14 @@ export function Problem({ request }: { request: WholeRequest }) {
   );
 }
 
-/** Who asked for it and why, who has approved it, and its times. */
+/** The authors, reason, approvals and schedule of a change request. */
 export function RequestFacts({ request }: { request: WholeRequest }) {
   const { note, emergency, authors, approvals, approvalsNeeded, publishAt, until, timeZone } = request;
   return (
     <dl className="facts">
       {emergency !== null && (
         <>
-          <dt>Without approval</dt>
+          <dt>Emergency reason</dt>
           <dd>
             <Written>{emergency}</Written>
           </dd>
@@ -48,13 +48,13 @@ export function RequestFacts({ request }: { request: WholeRequest }) {
       )}
       {note !== null && note !== emergency && (
         <>
-          <dt>Why</dt>
+          <dt>Reason</dt>
           <dd>
             <Written>{note}</Written>
           </dd>
         </>
       )}
-      <dt>Asked by</dt>
+      <dt>Opened by</dt>
       <dd>
         <People people={authors} />
       </dd>
@@ -78,7 +78,7 @@ export function RequestFacts({ request }: { request: WholeRequest }) {
       )}
       {until !== null && (
         <>
-          <dt>Take back at</dt>
+          <dt>Expires at</dt>
           <dd>
             <Moment time={until} timeZone={timeZone} />
           </dd>
@@ -96,7 +96,7 @@ const People = ({ people }: { people: WholeRequest['authors'] }) =>
     </span>
   ));
 
-/** What happened to it, oldest first. */
+/** The change request's timeline, oldest first. */
 export const RequestEvents = ({ request }: { request: WholeRequest }) => (
   <ul className="changes">
     {request.events.map(({ index, type, at, actorId, actorName, note }) => (

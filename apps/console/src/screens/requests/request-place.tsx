@@ -3,7 +3,10 @@ import { me, project } from '../../api/queries';
 import { EnvironmentBadge } from '../../ui/environment';
 import { Written } from '../../ui/written-text';
 
-/** The project that a request changes; an environment with the name of its project, if the user may know it. */
+/**
+ * The project that a change request targets. An environment is shown with its base project's name if the user has
+ * access to it.
+ */
 export function RequestPlace({ projectId }: { projectId: string }) {
   const { data: self } = useQuery(me());
   const { data: here } = useQuery(project(projectId));

@@ -3,7 +3,7 @@ import { problemOf } from './request-problem';
 const time = '2026-07-01T12:30:00.000Z';
 
 it.each(['open', 'approved', 'failed'] as const)(
-  'the reason of the node shows its times by the clock here: %s',
+  "converts timestamps in the node's reason to local time: %s",
   (state) => {
     const problem = problemOf({ state, problem: `It waits until ${time}.` });
     expect(problem).toMatch(/^It waits until .*2026.*\.$/);
@@ -11,8 +11,9 @@ it.each(['open', 'approved', 'failed'] as const)(
   },
 );
 
-it.each(['rejected', 'withdrawn'] as const)('the reason of a person stays as it was written: %s', (state) =>
+it.each(['rejected', 'withdrawn'] as const)("leaves a user's reason unchanged: %s", (state) =>
   expect(problemOf({ state, problem: `The log of ${time} says why.` })).toBe(`The log of ${time} says why.`),
 );
 
-it('a request without an obstacle has no reason', () => expect(problemOf({ state: 'open', problem: null })).toBeNull());
+it('returns null if nothing blocks the change request', () =>
+  expect(problemOf({ state: 'open', problem: null })).toBeNull());

@@ -8,7 +8,7 @@ import { problemOf } from './request-problem';
 import { stateNames } from './requests-search';
 
 interface RequestRowsProps {
-  /** Undefined in the list of all projects, in which each row names its project. */
+  /** Undefined in the list for all projects, where each row shows its project. */
   readonly projectId: string | undefined;
   readonly requests: readonly ChangeRequest[];
 }
@@ -17,11 +17,11 @@ export const RequestRows = ({ projectId, requests }: RequestRowsProps) => (
   <table className="rows">
     <thead>
       <tr>
-        <th>What</th>
-        {projectId === undefined && <th>Where</th>}
-        <th>Who</th>
-        <th>State</th>
-        <th>When</th>
+        <th>Title</th>
+        {projectId === undefined && <th>Project</th>}
+        <th>Author</th>
+        <th>Status</th>
+        <th>Opened</th>
       </tr>
     </thead>
     <tbody>
@@ -43,7 +43,7 @@ function Row({ request, projectId }: RowProps) {
   const reason = emergency ?? problemOf(request);
   return (
     <tr>
-      <td className="most leads">
+      <td className="col-wide row-link">
         <TextLink
           to={projectId === undefined ? '/requests/$requestId' : '/projects/$projectId/requests/$requestId'}
           params={{ requestId, projectId: projectId ?? '' }}
@@ -71,10 +71,10 @@ function Row({ request, projectId }: RowProps) {
       <td className="who" data-label="By">
         <Person id={createdBy} name={createdByName} />
       </td>
-      <td className="least">
+      <td className="col-narrow">
         <RequestState request={request} />
       </td>
-      <td className="least">
+      <td className="col-narrow">
         <When time={createdAt} />
       </td>
     </tr>
@@ -82,10 +82,10 @@ function Row({ request, projectId }: RowProps) {
 }
 
 export function RequestState({ request: { state, emergency, publishAt } }: { request: ChangeRequest }) {
-  const name = state === 'approved' && publishAt !== null ? 'waits for its time' : stateNames[state];
+  const name = state === 'approved' && publishAt !== null ? 'scheduled' : stateNames[state];
   return (
-    <span className="tag" data-is={emergency !== null || state === 'failed' ? 'wrong' : undefined}>
-      {emergency === null ? name : 'without approval'}
+    <span className="tag" data-is={emergency !== null || state === 'failed' ? 'error' : undefined}>
+      {emergency === null ? name : 'emergency change'}
     </span>
   );
 }

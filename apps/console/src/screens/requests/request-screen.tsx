@@ -25,8 +25,8 @@ export function RequestScreen() {
   const { data, error, refetch } = useQuery(requestQuery(requestId));
   if (!data && hasCode(error, 'request-not-found'))
     return (
-      <Empty icon="requests" title="There is no such request">
-        Or it changes only projects in which you have no role.
+      <Empty icon="requests" title="Change request not found">
+        It may not exist, or you may not have access to its projects.
       </Empty>
     );
   if (!data) return error ? <Trouble error={error} onRetry={() => void refetch()} /> : <Skeleton h={320} />;
@@ -39,22 +39,22 @@ function ToRequests() {
   if (projectId === undefined)
     return (
       <TextLink to="/requests" inherit>
-        All requests
+        All change requests
       </TextLink>
     );
   return (
     <TextLink to="/projects/$projectId/requests" params={{ projectId }} inherit>
-      Requests
+      Change requests
     </TextLink>
   );
 }
 
-/** With more configs, their texts are compared only when somebody asks for it. */
+/** With more configs than this, full diffs are shown on demand. */
 const mostTexts = 3;
 
 function OneRequest({ request }: { request: WholeRequest }) {
   const { title, items, createdBy, createdByName, createdAt } = request;
-  /** Of the content that the reader has decided on, or can now. */
+  /** Hash of the content that the user has reviewed, which their decisions apply to. */
   const [readHash, setReadHash] = useState(request.hash);
   return (
     <Screen
@@ -73,7 +73,7 @@ function OneRequest({ request }: { request: WholeRequest }) {
       {items.map((item) => (
         <RequestedItem key={`${item.projectId} ${item.key}`} item={item} isOpen={items.length <= mostTexts} />
       ))}
-      <Title order={2}>What happened</Title>
+      <Title order={2}>Timeline</Title>
       <RequestEvents request={request} />
       <RequestActions request={request} hash={readHash} onRead={setReadHash} />
     </Screen>

@@ -15,16 +15,16 @@ type Item = WholeRequest['items'][number];
 
 interface RequestedItemProps {
   readonly item: Item;
-  /** Whether the texts are compared at once. Otherwise when somebody asks for it. */
+  /** Whether the full diff is shown from the start. */
   readonly isOpen: boolean;
 }
 
-/** What a request changes in one config. */
+/** The changes that a change request makes to one config. */
 export function RequestedItem({ item, isOpen: isOpenAtFirst }: RequestedItemProps) {
   const { projectId, key, operation, expectedVersion, currentVersion } = item;
   const [isOpen, whole] = useDisclosure(isOpenAtFirst);
   const hasText = expectedVersion > 0 && (operation === 'update' || operation === 'rollback');
-  // Of a config that was changed since, the request itself says so.
+  // If the config has changed since, the change request's own notice already says so.
   const errors = expectedVersion === currentVersion ? item.errors : [];
   return (
     <Paper withBorder p="md">
@@ -39,7 +39,7 @@ export function RequestedItem({ item, isOpen: isOpenAtFirst }: RequestedItemProp
         {hasText && isOpen && <Texts item={item} />}
         {hasText && !isOpen && (
           <Button variant="subtle" size="compact-sm" onClick={whole.open} me="auto">
-            Show the whole text
+            Show full diff
           </Button>
         )}
       </Stack>
@@ -54,7 +54,7 @@ function Texts({ item: { projectId, key, expectedVersion, content } }: Pick<Requ
         <Difference
           before={pretty(before.content.text)}
           after={pretty(content.text)}
-          labels={[`Version ${expectedVersion}`, 'Requested']}
+          labels={[`Version ${expectedVersion}`, 'Proposed']}
         />
       )}
     </Awaited>

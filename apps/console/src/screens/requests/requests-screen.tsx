@@ -13,7 +13,7 @@ import { stateNames } from './requests-search';
 
 const choices = Object.entries(stateNames).map(([value, label]) => ({ value, label }));
 
-/** Changes that wait for approvals or for a time: of one project, or of all that the user sees. */
+/** Lists the change requests of one project, or of all projects that the user can access. */
 export function RequestsScreen() {
   const { projectId } = useParams({ strict: false });
   const { state }: RequestsSearch = useSearch({ strict: false });
@@ -25,12 +25,12 @@ export function RequestsScreen() {
   const isFiltered = state !== undefined || list.isPlaceholderData;
   return (
     <Screen
-      title={projectId === undefined ? 'All requests' : 'Requests'}
-      about="Changes that wait for the approval of others, or for a time."
+      title={projectId === undefined ? 'All change requests' : 'Change requests'}
+      about="Changes that are waiting for approval or scheduled for later."
     >
       {own.length > 0 && (
         <>
-          <Title order={2}>Waiting for you</Title>
+          <Title order={2}>Needs your attention</Title>
           <RequestRows projectId={projectId} requests={own} />
         </>
       )}
@@ -39,13 +39,13 @@ export function RequestsScreen() {
           const others = found.filter(({ id }) => !ownIds.has(id));
           return (
             <>
-              {own.length > 0 && (isFiltered || others.length > 0) && <Title order={2}>All others</Title>}
+              {own.length > 0 && (isFiltered || others.length > 0) && <Title order={2}>Other change requests</Title>}
               {(isFiltered || others.length > 0) && (
                 <Select
-                  aria-label="State"
-                  placeholder="In any state"
+                  aria-label="Status"
+                  placeholder="Any status"
                   clearable
-                  clearButtonProps={{ 'aria-label': 'Any state' }}
+                  clearButtonProps={{ 'aria-label': 'Clear status' }}
                   maw={280}
                   data={choices}
                   value={state ?? null}
@@ -58,9 +58,9 @@ export function RequestsScreen() {
                 <RequestRows projectId={projectId} requests={others} />
               ) : (
                 (isFiltered || own.length === 0) && (
-                  <Empty icon="requests" title={isFiltered ? 'Nothing matches' : 'No requests yet'}>
+                  <Empty icon="requests" title={isFiltered ? 'No matching change requests' : 'No change requests yet'}>
                     {!isFiltered &&
-                      'Whoever publishes a config can choose a time instead, or ask others to approve it.'}
+                      'When you publish a config, you can schedule the change or request approval instead.'}
                   </Empty>
                 )
               )}

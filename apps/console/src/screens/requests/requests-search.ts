@@ -1,17 +1,17 @@
 import type { State } from '../../api/requests';
 
-/** The states of requests as people say it. */
+/** Display names of the change request states. */
 export const stateNames: Readonly<Record<State, string>> = {
-  open: 'waits for approval',
+  open: 'awaiting approval',
   approved: 'approved',
   rejected: 'rejected',
-  failed: 'could not be published',
+  failed: 'failed',
   published: 'published',
-  ended: 'taken back',
+  ended: 'expired',
   withdrawn: 'withdrawn',
 };
 
-/** Which requests are listed. */
+/** The URL search parameters of the change request list. */
 export interface RequestsSearch {
   readonly state?: State;
 }
@@ -19,7 +19,7 @@ export interface RequestsSearch {
 export const readRequestsSearch = ({ state }: Record<string, unknown>): RequestsSearch =>
   typeof state === 'string' && Object.hasOwn(stateNames, state) ? { state: state as State } : {};
 
-/** Whether the request is being edited. */
+/** The URL search parameters of a change request. */
 export interface RequestSearch {
   readonly edit?: true;
 }

@@ -12,11 +12,11 @@ import { useSchemaRights } from './owners';
 
 interface ChangeOwnerProps {
   readonly schema: Shapes['SchemaDto'];
-  /** Called with the same rules in their next version. */
+  /** Called with the schema's new version, whose content is unchanged. */
   readonly onDone: (written: Shapes['SchemaDto']) => void;
 }
 
-/** For those who may give the schema to others: they administer both projects, or the system. */
+/** Transfers a schema. Shown only to system administrators and admins of several projects. */
 export function ChangeOwner(props: ChangeOwnerProps) {
   const { isAdmin, own } = useSchemaRights();
   const [isOpen, dialog] = useDisclosure();
@@ -24,7 +24,7 @@ export function ChangeOwner(props: ChangeOwnerProps) {
   return (
     <>
       <Button variant="default" onClick={dialog.open}>
-        Who may change it
+        Change owner
       </Button>
       {isOpen && <Dialog {...props} onClose={dialog.close} />}
     </>
@@ -41,7 +41,7 @@ function Dialog({ schema, onDone, onClose }: ChangeOwnerProps & { readonly onClo
     },
     {
       changes: [['schema', schemaId], ['schemas']],
-      done: () => `Others may change ${name} now.`,
+      done: () => `Changed the owner of ${name}.`,
       onDone: (written) => {
         onDone(written);
         onClose();
@@ -50,7 +50,7 @@ function Dialog({ schema, onDone, onClose }: ChangeOwnerProps & { readonly onClo
     },
   );
   return (
-    <Modal opened onClose={onClose} title={`Who may change ${name}?`}>
+    <Modal opened onClose={onClose} title={`Change the owner of ${name}`}>
       <Stack>
         <div>
           <OwnerChoice value={owner} onChange={setOwner} />

@@ -10,7 +10,7 @@ import { DeletionDialog } from '../../shell/deletion-dialog';
 import { tellDone } from '../../ui/notices';
 import { deletedSchema } from './deleted-schema';
 
-/** The dialog says which configs use the schema. Then it stays. */
+/** If any configs use the schema, the dialog lists them and blocks the deletion. */
 export function DeleteSchema({ schema }: { schema: Shapes['SchemaDto'] }) {
   const { id: schemaId, name } = schema;
   const [isAsking, dialog] = useDisclosure();
@@ -21,10 +21,10 @@ export function DeleteSchema({ schema }: { schema: Shapes['SchemaDto'] }) {
     {
       changes: [],
       onDone: () => {
-        // Leaves this screen first, because it would otherwise read the deleted schema again.
+        // Navigate away first, or this screen would refetch the deleted schema.
         void navigate({ to: '/schemas' }).then(() => queries.invalidateQueries({ queryKey: ['schemas'] }));
-        tellDone(`${name} was deleted.`, {
-          label: 'Undo the deletion',
+        tellDone(`Deleted ${name}.`, {
+          label: 'Undo delete',
           run: () => void bringBack(deletedSchema(schema)),
         });
       },
@@ -43,7 +43,7 @@ export function DeleteSchema({ schema }: { schema: Shapes['SchemaDto'] }) {
           onConfirm={() => remove.mutate(undefined)}
           onClose={dialog.close}
         >
-          <p>No config and no other schema uses it.</p>
+          <p>No configs or other schemas use it.</p>
         </DeletionDialog>
       )}
     </>

@@ -2,7 +2,7 @@ import { api, dataOf } from '../../api/client';
 import { persistently } from '../../api/persistent-write';
 import type { Deleted } from '../../shell/bring-back';
 
-/** It comes back with its versions. */
+/** Restoring a schema also restores its versions. */
 export const deletedSchema = ({ id, name }: Pick<Deleted, 'id' | 'name'>): Deleted => ({
   ...{ id, name, changes: [['schemas'], ['schema', id]] },
   restore: (given) =>

@@ -10,19 +10,20 @@ import { Trouble } from '../../ui/trouble';
 import { Written } from '../../ui/written-text';
 
 const settleMs = 500;
-/** The node names at most this many invalid configs. */
+/** The node lists at most this many invalid configs. */
 const mostNamed = 100;
 
 function verdictOn(broken: number, checked: number): string {
-  if (checked === 0) return 'No config uses this schema';
-  if (checked === 1) return `The config that uses it ${broken === 0 ? 'stays valid' : 'would no longer be valid'}`;
-  if (broken === 0) return `All ${checked} configs that use it stay valid`;
-  return `${broken < mostNamed ? broken : `${mostNamed} or more`} of ${checked} configs would no longer be valid`;
+  if (checked === 0) return 'No configs use this schema';
+  if (checked === 1) return `The config that uses this schema ${broken === 0 ? 'stays valid' : 'would become invalid'}`;
+  if (broken === 0) return `All ${checked} configs that use this schema stay valid`;
+  return `${broken < mostNamed ? broken : `${mostNamed} or more`} of ${checked} configs would become invalid`;
 }
 
-/** Of configs that the user may not see, only their number is known, and not their values. */
+/** For configs that the user cannot access, only the count is known. */
 const unseen = (count: number): string =>
-  `${count === 1 ? '1 config uses' : `${count} configs use`} it whose values you may not see. For them you can only allow more than before: anything else needs a system administrator.`;
+  `This schema is used by ${count === 1 ? '1 config' : `${count} configs`} that you cannot access, so you can ` +
+  'only loosen it. Any other change needs a system administrator.';
 
 interface ImpactProps {
   readonly schemaId: string;
@@ -31,15 +32,15 @@ interface ImpactProps {
 }
 
 export interface ImpactJudgement {
-  /** Whether any config would become invalid. Such a schema cannot be published. */
+  /** Whether any config would become invalid, which blocks publishing. */
   readonly isBreaking: boolean;
-  /** False while the node looks at what was typed last. */
+  /** False while the latest edit is being checked. */
   readonly isChecked: boolean;
 }
 
 export const noImpact: ImpactJudgement = { isBreaking: false, isChecked: true };
 
-/** Shows which configs would no longer be valid, while the user is still typing. */
+/** Shows which configs would become invalid, as the user types. */
 export function Impact({ schemaId, text, onJudged }: ImpactProps) {
   const [asked] = useDebouncedValue(text, settleMs);
   const { data, error, isFetching, isPlaceholderData } = useQuery({
@@ -52,19 +53,21 @@ export function Impact({ schemaId, text, onJudged }: ImpactProps) {
     },
   });
   const isBad = data !== undefined && data.breaks.length + data.hidden > 0;
-  // Without an answer, the node decides when the schema is published.
+  // If the check failed, let the user proceed: the node checks again on publish.
   const isChecked = asked === text && (error !== null || (data !== undefined && !isPlaceholderData));
   useEffect(() => onJudged({ isBreaking: isBad, isChecked }), [isBad, isChecked]);
   useEffect(() => () => onJudged(noImpact), []);
   if (error) return <Trouble error={error} />;
-  if (!data) return <Loader size="sm" aria-label="Looking at the configs" />;
+  if (!data) return <Loader size="sm" aria-label="Checking configs" />;
   const { breaks, checked, hidden, warnings } = data;
   return (
     <Alert
       color={isBad ? 'red' : 'teal'}
       role="status"
       opacity={isFetching ? 0.7 : 1}
-      title={isBad && breaks.length === 0 ? 'This needs a system administrator' : verdictOn(breaks.length, checked)}
+      title={
+        isBad && breaks.length === 0 ? 'This change needs a system administrator' : verdictOn(breaks.length, checked)
+      }
     >
       {breaks.length > 0 && (
         <ul className="changes" style={{ maxHeight: '16rem', overflowY: 'auto' }}>

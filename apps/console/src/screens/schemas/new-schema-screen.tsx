@@ -23,7 +23,7 @@ const example = pretty(
     properties: {
       port: {
         ...{ type: 'integer', minimum: 1, maximum: 65535, default: 8080 },
-        ...{ title: 'Port', description: 'Where the service listens' },
+        ...{ title: 'Port', description: 'The port that the service listens on' },
       },
     },
     required: ['port'],
@@ -60,7 +60,7 @@ export function NewSchemaScreen() {
       ),
     {
       changes: [['schemas']],
-      done: () => 'The schema is there.',
+      done: () => 'Schema created.',
       onDone: (written) => {
         editing.published(baseOf(written));
         dropDraft(placeOf('name'));
@@ -69,18 +69,18 @@ export function NewSchemaScreen() {
       isQuiet: true,
     },
   );
-  // Given to `mutate`, which does not call it after the user has left this screen: a late answer must not take them
-  // away from another one.
+  // Passed to `mutate`, which skips it once the user has left this screen, so a late response cannot navigate them away
+  // from another screen.
   const onSuccess = ({ id: schemaId }: { readonly id: string }): void =>
     void navigate({ to: '/schemas/$schemaId', params: { schemaId }, replace: true });
   const hindrance = !name
-    ? 'It needs a name'
+    ? 'Enter a name'
     : !isFinished
-      ? 'Finish what you have begun to type'
+      ? 'Some fields have incomplete input'
       : !parsed.root
-        ? 'It is not JSON yet'
+        ? 'Invalid JSON'
         : owner === undefined
-          ? 'Say who may change it'
+          ? 'Select an owner'
           : undefined;
   const discard = (): void => {
     setName('');
@@ -88,12 +88,15 @@ export function NewSchemaScreen() {
     editing.discard();
   };
   return (
-    <Screen title="Create schema" about="The rules for configs. Labels and help texts are shown in their form.">
+    <Screen
+      title="Create schema"
+      about="A schema validates configs, and provides the labels and help text for their form."
+    >
       <Stack>
         <Group align="flex-start">
           <TextInput
             label="Name"
-            className="grows"
+            className="grow"
             autoFocus
             value={name}
             onChange={(event) => setName(event.currentTarget.value)}
@@ -101,19 +104,13 @@ export function NewSchemaScreen() {
           <TextInput
             label="Description"
             placeholder="Optional"
-            className="grows"
+            className="grow"
             value={description}
             onChange={(event) => setDescription(event.currentTarget.value)}
           />
           <OwnerChoice value={owner} onChange={setOwner} />
         </Group>
-        <SchemaEditor
-          {...search}
-          document={editing.document}
-          label="The schema as JSON"
-          mistakes={mistakes}
-          onTab={show}
-        />
+        <SchemaEditor {...search} document={editing.document} label="Schema as JSON" mistakes={mistakes} onTab={show} />
         {create.error && <Trouble error={create.error} />}
         <Group>
           <Button

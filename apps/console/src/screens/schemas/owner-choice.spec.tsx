@@ -13,7 +13,7 @@ const role = (projectId: string, more: object = {}) => ({
 const [shop, mail] = [role('shop'), role('mail')];
 const staging = role('staging', { parentId: 'shop' });
 
-describe('who may change a new schema', () => {
+describe('the owner of a new schema', () => {
   afterEach(() => jest.restoreAllMocks());
 
   const open = async (self: object, madeFor?: string) => {
@@ -35,15 +35,15 @@ describe('who may change a new schema', () => {
     const { user } = draw(<Field />);
     return { user, owner: (name: string) => screen.findByText(name, { selector: 'output' }) };
   };
-  const choice = () => screen.queryByRole('combobox', { name: 'Who may change it' });
+  const choice = () => screen.queryByRole('combobox', { name: 'Owner' });
 
-  it('is the only project that somebody administers, and not asked', async () => {
+  it('is the only project that the user administers, with no prompt', async () => {
     const { owner } = await open({ roles: [shop, staging, role('mail', { role: 'editor' })] });
     await owner('shop');
     expect(choice()).toBeNull();
   });
 
-  it('is the project of the environment for which it is made, or another one', async () => {
+  it('defaults to the base project of the environment, and can be changed', async () => {
     const { user, owner } = await open({ roles: [mail, shop] }, 'staging');
     await owner('shop');
     await user.click(choice() as HTMLElement);
@@ -51,13 +51,13 @@ describe('who may change a new schema', () => {
     await owner('mail');
   });
 
-  it('has to be chosen among several projects', async () => {
+  it('must be selected if the user administers several projects', async () => {
     const { owner } = await open({ roles: [mail, shop] });
     await owner('undefined');
     expect(choice()).not.toBeNull();
   });
 
-  it('is the system for its administrators, who may name any project', async () => {
+  it('defaults to the system for system administrators, who can pick any project', async () => {
     const { user, owner } = await open({ isAdmin: true });
     await owner('null');
     await user.click(choice() as HTMLElement);

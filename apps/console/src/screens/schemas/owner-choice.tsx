@@ -7,19 +7,19 @@ import type { Owner } from './owners';
 import { useNameOfOwner, useSchemaRights } from './owners';
 
 interface OwnerChoiceProps {
-  /** Undefined until somebody has chosen. */
+  /** Undefined until the user selects one. */
   readonly value: Owner | undefined;
   readonly onChange: (owner: Owner) => void;
 }
 
 const system = { value: 'system', label: 'System administrators' };
 
-/** Asks whose administrators may change a schema, of those who have a choice. */
+/** Selects the project whose admins can edit a schema. Hidden if the user has only one option. */
 export function OwnerChoice({ value, onChange }: OwnerChoiceProps) {
   const { isAdmin, own } = useSchemaRights();
   const name = useNameOfOwner(value);
   const [search, setSearch] = useState('');
-  // The field also shows what is chosen. That is no search.
+  // The input also displays the selected option, which is not a search query.
   const [asked] = useDebouncedValue(search === name || search === system.label ? '' : search, 200);
   const { data: found = [] } = useInfiniteQuery({ ...projects(asked), enabled: isAdmin });
   if (!isAdmin && own.length < 2) return null;
@@ -29,14 +29,14 @@ export function OwnerChoice({ value, onChange }: OwnerChoiceProps) {
   const isThere = !value || !name || all.some((each) => each.value === value);
   return (
     <Select
-      label="Who may change it"
-      description="Everybody may use it"
+      label="Owner"
+      description="Its admins can edit the schema. Anyone can use it."
       inputWrapperOrder={['label', 'input', 'description']}
-      className="grows"
-      placeholder="Choose"
+      className="grow"
+      placeholder="Select an owner"
       searchable
       allowDeselect={false}
-      nothingFoundMessage="No project matches"
+      nothingFoundMessage="No matching projects"
       data={isThere ? all : [...all, { value, label: name }]}
       searchValue={search}
       onSearchChange={setSearch}

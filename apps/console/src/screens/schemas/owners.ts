@@ -2,10 +2,10 @@ import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { me, project } from '../../api/queries';
 
-/** The project whose administrators may change a schema; null if only system administrators may. */
+/** The project whose admins can edit a schema, or null if only system administrators can. */
 export type Owner = string | null;
 
-/** Whose schemas the user may change. */
+/** The user's permissions on schemas. */
 export function useSchemaRights() {
   const { data: self } = useQuery(me());
   const isAdmin = self?.isAdmin === true;
@@ -13,20 +13,22 @@ export function useSchemaRights() {
   return {
     isKnown: self !== undefined,
     isAdmin,
-    /** The projects that may own what the user creates. System administrators may name any. */
+    /** The projects that can own a schema the user creates. System administrators can pick any project. */
     own,
     mayCreate: isAdmin || own.length > 0,
     mayChange: (owner: Owner | undefined): boolean => isAdmin || own.some(({ projectId }) => projectId === owner),
   };
 }
 
-/** An environment owns no schemas, its project does. Undefined until it is known. */
+/**
+ * The project that would own a schema: an environment's base project, or the project itself. Undefined while loading.
+ */
 export function useOwnerFor(projectId: string | undefined): string | undefined {
   const { data: here } = useQuery({ ...project(projectId ?? ''), enabled: projectId !== undefined });
   return here && (here.parentId ?? here.id);
 }
 
-/** Null if the user may not know it, undefined until it is known. */
+/** Null if the user has no access to the owner, undefined while loading. */
 export function useNameOfOwner(owner: Owner | undefined): string | null | undefined {
   const { data: self } = useQuery(me());
   const held = self?.roles.find(({ projectId }) => projectId === owner);
@@ -35,7 +37,7 @@ export function useNameOfOwner(owner: Owner | undefined): string | null | undefi
   return held?.projectName ?? found?.name ?? (self && !isAsked ? null : undefined);
 }
 
-/** Who may change a new schema, and how to choose somebody else; undefined if the user has to choose. */
+/** The owner of a new schema, and a setter. The owner is undefined if the user has to select one. */
 export function useNewOwner(madeFor: string | undefined) {
   const [chosen, choose] = useState<Owner>();
   const { isAdmin, own, mayChange } = useSchemaRights();
@@ -45,6 +47,6 @@ export function useNewOwner(madeFor: string | undefined) {
   return [chosen === undefined ? proposed : chosen, choose] as const;
 }
 
-/** As the request for a new schema takes it. */
+/** The owner field of a create-schema request. */
 export const ownedBy = (owner: Owner | undefined): { readonly projectId?: string } =>
   owner ? { projectId: owner } : {};

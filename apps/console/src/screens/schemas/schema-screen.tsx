@@ -37,7 +37,7 @@ import { useMistakes } from './use-mistakes';
 
 export function SchemaScreen() {
   const { schemaId } = useParams({ from: '/schemas/$schemaId' });
-  // The router reuses this component for the next schema. The key gives each schema a state of its own.
+  // The router reuses this component across schemas. The React key resets its state.
   return <OneSchema key={schemaId} schemaId={schemaId} />;
 }
 
@@ -50,7 +50,7 @@ function OneSchema({ schemaId }: { schemaId: string }) {
   if (data && editing) return <Editor current={data} editing={editing} />;
   if (hasCode(error, 'schema-not-found'))
     return (
-      <Empty icon="schemas" title="There is no such schema">
+      <Empty icon="schemas" title="Schema not found">
         <TextLink to="/schemas">All schemas</TextLink>
         {stranded}
       </Empty>
@@ -83,11 +83,11 @@ function Editor({ current, editing }: EditorProps) {
   const [note, setNote] = useState('');
   const [impact, setImpact] = useState(noImpact);
   const { text, parsed } = useSubject(editing.document.view);
-  /** The version on which the edit is based, so that publishing cannot overwrite a newer one. */
+  /** The version that the edit is based on, so that publishing cannot overwrite a newer one. */
   const base = useSubject(editing.base);
   const mistakes = useMistakes(parsed);
   const isFinished = useSubject(editing.document.unfinished).size === 0;
-  // The form shows members in the order of the schema, so another order is a change too.
+  // Forms show fields in schema order, so reordering counts as a change.
   const isPublished = text === base.text || (parsed.root !== undefined && compact(text) === compact(base.text));
   const isChanged = parsed.root !== undefined && !isPublished;
   const isOutdated = version > base.version;
@@ -105,7 +105,7 @@ function Editor({ current, editing }: EditorProps) {
       ),
     {
       changes: [['schema', schemaId], ['schemas']],
-      done: (written) => `Version ${written.version} of the schema published.`,
+      done: (written) => `Published version ${written.version} of the schema.`,
       onDone: (written) => {
         editing.published(baseOf(written));
         setNote('');
@@ -114,23 +114,23 @@ function Editor({ current, editing }: EditorProps) {
     },
   );
   const isConflict = hasCode(save.error, 'version-conflict');
-  // Somebody else has published first. Reads their version, so that the page can offer to merge it.
+  // Another user published first. Fetch their version, so that the page can offer a merge.
   useEffect(() => void (isConflict && queries.invalidateQueries(schema(schemaId))), [isConflict, schemaId]);
-  // An error that belongs to another base version is outdated.
+  // An error from a previous base version is stale.
   useEffect(() => save.reset(), [base]);
   const hindrance = [
-    !isFinished && 'Finish what you have begun to type',
+    !isFinished && 'Some fields have incomplete input',
     isPublished && 'No changes',
-    !parsed.root && 'It is not JSON yet',
+    !parsed.root && 'Invalid JSON',
     isOutdated && 'Merge the newer version first',
-    impact.isBreaking && 'Change these configs first, or what the schema asks of them',
+    impact.isBreaking && 'Fix these configs or loosen the schema first',
   ].find((each) => each !== false);
   const { decide, isWaiting } = useDecision(impact.isChecked, () => {
     if (hindrance === undefined) save.mutate(undefined);
   });
   const { above, buttons } = useSteadyHeight();
   const mayPublish = rights.mayChange(owner);
-  // Not read-only while the user is being loaded, so that nothing typed is lost.
+  // Stay editable while the user's permissions load, so that no keystrokes are lost.
   const isReadOnly = rights.isKnown && !mayPublish;
   return (
     <Screen
@@ -143,8 +143,7 @@ function Editor({ current, editing }: EditorProps) {
       }
       about={
         <>
-          Version {version}, <When time={updatedAt} /> · JSON Schema {draft} · may be changed by{' '}
-          <OwnerName owner={owner} />
+          Version {version}, <When time={updatedAt} /> · JSON Schema {draft} · editable by <OwnerName owner={owner} />
         </>
       }
       actions={
@@ -161,7 +160,7 @@ function Editor({ current, editing }: EditorProps) {
     >
       {isOutdated && !isPublished && (
         <NewerVersion current={current} editing={editing} state={{ base, root: parsed.root }}>
-          By somebody else
+          By another user
         </NewerVersion>
       )}
       <SchemaEditor
@@ -175,7 +174,7 @@ function Editor({ current, editing }: EditorProps) {
       />
       {isReadOnly && (
         <p>
-          You can look at this schema, and use it. Changes are made by <OwnerName owner={owner} />.
+          You can view and use this schema. It can be edited by <OwnerName owner={owner} />.
         </p>
       )}
       {mayPublish && (
@@ -188,9 +187,9 @@ function Editor({ current, editing }: EditorProps) {
           {save.error && <Trouble error={save.error} />}
           <Group align="flex-end" {...buttons}>
             <TextInput
-              label="Why?"
+              label="Reason"
               placeholder="Optional"
-              className="grows"
+              className="grow"
               maxLength={500}
               value={note}
               onChange={(event) => setNote(event.currentTarget.value)}

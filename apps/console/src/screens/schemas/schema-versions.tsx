@@ -11,11 +11,11 @@ import { Written } from '../../ui/written-text';
 interface SchemaVersionsProps {
   readonly schemaId: string;
   readonly current: number;
-  /** Puts the text of a version into the editor. Left out for those who may change nothing. */
+  /** Loads a version's text into the editor. Undefined for read-only users. */
   readonly onBringBack: ((text: string) => void) | undefined;
 }
 
-/** Lists all versions with their reasons, and can bring each back. */
+/** Lists all versions with their notes, and offers to restore each. */
 export function SchemaVersions({ schemaId, current, onBringBack }: SchemaVersionsProps) {
   const list = useInfiniteQuery(schemaVersions(schemaId));
   const bringBack = async (version: number): Promise<void> => {
@@ -31,32 +31,32 @@ export function SchemaVersions({ schemaId, current, onBringBack }: SchemaVersion
             <thead>
               <tr>
                 <th>Version</th>
-                <th>Why</th>
+                <th>Reason</th>
                 <th>When</th>
                 <th>
-                  <span className="unseen">Actions</span>
+                  <span className="sr-only">Actions</span>
                 </th>
               </tr>
             </thead>
             <tbody>
               {found.map(({ version, note, createdAt }) => (
                 <tr key={version}>
-                  <td className="least" data-label="Version">
+                  <td className="col-narrow" data-label="Version">
                     {version}
                   </td>
-                  <td className="most">{note && <Written>{note}</Written>}</td>
-                  <td className="least">
+                  <td className="col-wide">{note && <Written>{note}</Written>}</td>
+                  <td className="col-narrow">
                     <When time={createdAt} />
                   </td>
-                  <td className="least">
+                  <td className="col-narrow">
                     {onBringBack && version !== current && (
                       <Button
                         size="compact-sm"
                         variant="default"
                         onClick={() => void bringBack(version).catch(tellTrouble)}
-                        aria-label={`Bring back version ${version}`}
+                        aria-label={`Restore version ${version}`}
                       >
-                        Bring back
+                        Restore
                       </Button>
                     )}
                   </td>

@@ -32,7 +32,7 @@ export function SchemasScreen() {
   return (
     <Screen
       title="Schemas"
-      about={`The rules that configs are checked against, in all projects.${isKnown && !mayCreate ? ' Administrators of projects make them.' : ''}`}
+      about={`Schemas validate configs and are shared by all projects.${isKnown && !mayCreate ? ' Project admins can create them.' : ''}`}
       actions={count !== 0 && create}
     >
       {(isFiltered || (count ?? 0) > 10) && (
@@ -46,8 +46,8 @@ export function SchemasScreen() {
       <Awaited answer={list}>
         {(found) =>
           found.length === 0 ? (
-            <Empty icon="schemas" title={isFiltered ? 'No schema matches' : 'No schemas yet'}>
-              <p>A schema says which values a config may have, and gives its form labels and hints.</p>
+            <Empty icon="schemas" title={isFiltered ? 'No matching schemas' : 'No schemas yet'}>
+              <p>A schema defines which values a config can have, and provides the labels and hints for its form.</p>
               {create}
             </Empty>
           ) : (
@@ -55,15 +55,15 @@ export function SchemasScreen() {
               <thead>
                 <tr>
                   <th>Name</th>
-                  <th>May be changed by</th>
+                  <th>Editable by</th>
                   <th>Version</th>
-                  <th>Changed</th>
+                  <th>Updated</th>
                 </tr>
               </thead>
               <tbody>
                 {found.map(({ id, name, description, projectId, version, updatedAt }) => (
                   <tr key={id}>
-                    <td className="leads">
+                    <td className="row-link">
                       <TextLink to="/schemas/$schemaId" params={{ schemaId: id }} fw={600}>
                         <Brief text={name} />
                       </TextLink>
@@ -73,13 +73,13 @@ export function SchemasScreen() {
                         </div>
                       )}
                     </td>
-                    <td data-label="May be changed by">
+                    <td data-label="Editable by">
                       <OwnerName owner={projectId} />
                     </td>
-                    <td className="least" data-label="Version">
+                    <td className="col-narrow" data-label="Version">
                       {version}
                     </td>
-                    <td className="least" data-label="Changed">
+                    <td className="col-narrow" data-label="Updated">
                       <When time={updatedAt} />
                     </td>
                   </tr>

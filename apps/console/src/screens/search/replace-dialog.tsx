@@ -5,7 +5,7 @@ import { api, dataOf } from '../../api/client';
 import { PublishItems } from '../changes/publish-items';
 
 interface ReplaceDialogProps {
-  /** What somebody has looked for. */
+  /** The current search query. */
   readonly find: string;
   readonly onClose: () => void;
 }
@@ -15,7 +15,7 @@ interface Replacement {
   readonly replace: string;
 }
 
-/** Changes a text in the values of many configs, in all projects at once. Shows the differences before. */
+/** Finds and replaces text in config values across all projects, with a preview. */
 export function ReplaceDialog({ find, onClose }: ReplaceDialogProps) {
   const [typed, setTyped] = useState<Replacement>({ find, replace: '' });
   const [wanted, setWanted] = useState<Replacement>();
@@ -31,7 +31,7 @@ export function ReplaceDialog({ find, onClose }: ReplaceDialogProps) {
           <Group align="flex-end" gap="sm">
             <TextInput
               label="Find"
-              className="grows"
+              className="grow"
               required
               withAsterisk={false}
               maxLength={200}
@@ -40,14 +40,14 @@ export function ReplaceDialog({ find, onClose }: ReplaceDialogProps) {
             />
             <TextInput
               label="Replace with"
-              className="grows"
+              className="grow"
               maxLength={200}
               data-autofocus
               value={typed.replace}
               onChange={(event) => setTyped({ ...typed, replace: event.currentTarget.value })}
             />
             <Button type="submit" variant={isWanted ? 'default' : 'filled'} disabled={typed.find === typed.replace}>
-              Show the differences
+              Preview changes
             </Button>
           </Group>
         </form>
@@ -58,15 +58,15 @@ export function ReplaceDialog({ find, onClose }: ReplaceDialogProps) {
             propose={() => dataOf(api.POST('/v1/replacements', { body: wanted }))}
             title={`Replace ${wanted.find} with ${wanted.replace || 'nothing'}`}
             verb="Replace in"
-            noun="the replacement"
-            done={(what) => `${wanted.find} was replaced in ${what}.`}
-            nothing="No value has this text. Upper and lower case count here."
+            noun="replacement"
+            done={(what) => `Replaced ${wanted.find} in ${what}.`}
+            nothing="No value contains this text. The match is case-sensitive."
             isAllChosen={false}
             onClose={onClose}
           />
         ) : (
-          <p className="why">
-            It changes texts in values, and numbers that are exactly this. Keys, names and secrets stay as they are.
+          <p className="hint">
+            Replaces text inside strings, and numbers that match exactly. Keys, field names and secrets are not changed.
           </p>
         )}
       </Stack>

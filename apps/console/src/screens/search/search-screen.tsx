@@ -14,7 +14,7 @@ import { Screen } from '../../ui/screen';
 import { Written } from '../../ui/written-text';
 import { ReplaceDialog } from './replace-dialog';
 
-/** Everything that has these words, in all projects that the user sees. */
+/** Searches the configs of all projects that the user can access. */
 export function SearchScreen() {
   const { q = '' } = useSearch({ from: '/search' });
   const navigate = useNavigate();
@@ -25,7 +25,7 @@ export function SearchScreen() {
   return (
     <Screen
       title="Search"
-      about="Finds every word in keys, names and values of all your projects, production first. Secrets are not searched."
+      about="Searches keys, field names and values in all your projects, production first. Secrets are not searched."
       actions={
         (list.data?.length ?? 0) > 0 && (
           <Button variant="default" onClick={replacing.open}>
@@ -36,28 +36,28 @@ export function SearchScreen() {
     >
       <Filter
         label="Search in all projects"
-        placeholder="Such as checkout timeout production"
+        placeholder="e.g. checkout timeout production"
         value={q}
         onChange={(text) => void navigate({ to: '/search', search: { q: text }, replace: true })}
       />
       {q === '' ? (
-        <Empty icon="search" title="What do you look for?">
-          A key, a value, a part of a name, or several of them.
+        <Empty icon="search" title="Search your configs">
+          Enter a key, a value or part of a name, or combine several.
         </Empty>
       ) : (
         <Awaited answer={list} height={240}>
           {(found) =>
             found.length === 0 ? (
-              <Empty icon="search" title="Nothing matches">
-                Try fewer words. Each of them has to be there.
+              <Empty icon="search" title="No results">
+                Try fewer search terms. All of them must match.
               </Empty>
             ) : (
               <table className="rows">
                 <thead>
                   <tr>
                     <th>Config</th>
-                    <th>Found</th>
-                    <th>Where</th>
+                    <th>Matches</th>
+                    <th>Project</th>
                   </tr>
                 </thead>
                 <tbody>
@@ -65,12 +65,14 @@ export function SearchScreen() {
                     const place = places.get(projectId);
                     return (
                       <tr key={`${projectId} ${key}`}>
-                        <td className="leads">
+                        <td className="row-link">
                           <TextLink to="/projects/$projectId/configs/$key" params={{ projectId, key }} fw={600}>
                             <Written isCode>{Marked({ text: key, words })}</Written>
                           </TextLink>
                         </td>
-                        <td className="most">{matches.length > 0 && <FoundValues values={matches} words={words} />}</td>
+                        <td className="col-wide">
+                          {matches.length > 0 && <FoundValues values={matches} words={words} />}
+                        </td>
                         <td>{place && <PlaceName place={place} />}</td>
                       </tr>
                     );

@@ -4,26 +4,26 @@ import { Brief } from '../../ui/brief';
 import { SecretUsers } from './secret-users';
 
 interface LackingSecretsProps {
-  /** Of the project that the environment belongs to. */
+  /** The base project's secrets that this environment lacks. */
   readonly secrets: readonly Secret[];
   readonly mayPut: boolean;
   readonly onPut: (name: string) => void;
 }
 
-/** What an environment needs before it can take configs of its project. */
+/** Lists the secrets that an environment needs before configs can be promoted to it. */
 export const LackingSecrets = ({ secrets, mayPut, onPut }: LackingSecretsProps) => (
   <Stack gap="xs">
-    <Title order={2}>Missing here</Title>
+    <Title order={2}>Missing in this environment</Title>
     <Text size="sm" c="dimmed">
-      The base has these secrets. A config that refers to one can be promoted when it has a value here.
+      The base project has these secrets. A config that references one can only be promoted once the secret exists here.
     </Text>
     <table className="rows">
       <thead>
         <tr>
           <th>Name</th>
-          <th>Used in the base by</th>
+          <th>Used in base by</th>
           <th>
-            <span className="unseen">Actions</span>
+            <span className="sr-only">Actions</span>
           </th>
         </tr>
       </thead>
@@ -33,18 +33,18 @@ export const LackingSecrets = ({ secrets, mayPut, onPut }: LackingSecretsProps) 
             <td>
               <Brief text={name} isCode />
             </td>
-            <td data-label="Used in the base by">
+            <td data-label="Used in base by">
               <SecretUsers projectId={projectId} keys={usedBy} />
             </td>
-            <td className="least">
+            <td className="col-narrow">
               {mayPut && (
                 <Button
                   size="compact-sm"
                   variant="default"
                   onClick={() => onPut(name)}
-                  aria-label={`Put its value: ${name}`}
+                  aria-label={`Create secret: ${name}`}
                 >
-                  Put its value
+                  Create secret
                 </Button>
               )}
             </td>

@@ -13,10 +13,13 @@ interface PublishAgainProps {
   readonly secret: string;
 }
 
-/** A config that names a secret, but is older than the first one here: the same text, published again, refers to it. */
+/**
+ * A config published before the project's first secret holds its references as plain content. Republishing the same
+ * text activates them.
+ */
 export function PublishAgain({ projectId, configKey: key, secret }: PublishAgainProps) {
   const read = () => queries.fetchQuery({ ...config(projectId, key), staleTime: 0 });
-  const note = `It refers to the secret ${secret} now.`;
+  const note = `Resolve the reference to secret ${secret}.`;
   const publish = useMutation({
     mutationFn: async () => {
       const { version, content } = await read();
@@ -24,17 +27,18 @@ export function PublishAgain({ projectId, configKey: key, secret }: PublishAgain
     },
     onSuccess: () => {
       void queries.invalidateQueries(secrets(projectId));
-      tellDone(`Services get the value of ${secret} in ${key} now.`);
+      tellDone(`Services now receive the value of ${secret} in ${key}.`);
     },
     onError: (error) =>
       tellRefusal(error, async () => {
         const { version, content } = await read();
-        return requestedText({ projectId, key }, version, { text: content.text, note }, `Publish ${key} again`);
+        return requestedText({ projectId, key }, version, { text: content.text, note }, `Republish ${key}`);
       }),
   });
   return (
     <div className="aside">
-      <Written isCode>{key}</Written> names it, but is older than the first secret here: services get the name.{' '}
+      <Written isCode>{key}</Written> references this secret, but was published before the project had any, so services
+      receive the unresolved reference.{' '}
       <PublishButton
         projectId={projectId}
         size="compact-sm"
@@ -42,7 +46,7 @@ export function PublishAgain({ projectId, configKey: key, secret }: PublishAgain
         loading={publish.isPending}
         onClick={() => publish.mutate()}
       >
-        Publish {key} again
+        Republish {key}
       </PublishButton>
     </div>
   );

@@ -10,7 +10,7 @@ import { SecretUsers } from './secret-users';
 
 interface SecretRowProps {
   readonly secret: Secret;
-  /** The environments that have none of this name. */
+  /** The environments that have no secret with this name. */
   readonly lackedBy: readonly string[];
   readonly mayPut: boolean;
   readonly onPut: () => void;
@@ -23,27 +23,27 @@ export function SecretRow({ secret, lackedBy, mayPut, onPut }: SecretRowProps) {
     <tr>
       <td>
         <Brief text={name} isCode />
-        {lackedBy.length > 0 && <div className="aside">not in {lackedBy.join(', ')}</div>}
+        {lackedBy.length > 0 && <div className="aside">missing in {lackedBy.join(', ')}</div>}
       </td>
       <td data-label="Used by">
         <SecretUsers projectId={projectId} keys={usedBy} />
         {mayPut && namedBy.map((key) => <PublishAgain key={key} projectId={projectId} configKey={key} secret={name} />)}
       </td>
-      <td data-label="Value by" className="who">
+      <td data-label="Updated by" className="who">
         <Person id={updatedBy} name={updatedByName} />, <When time={updatedAt} />
         {version > 1 && <div className="aside">version {version}</div>}
       </td>
-      <td className="least">
+      <td className="col-narrow">
         {mayPut && (
           <Group gap="xs" justify="flex-end" wrap="nowrap">
-            <Button size="compact-sm" variant="default" onClick={onPut} aria-label={`New value: ${name}`}>
-              New value
+            <Button size="compact-sm" variant="default" onClick={onPut} aria-label={`Rotate: ${name}`}>
+              Rotate
             </Button>
             {usedBy.length === 0 && (
               <ConfirmButton
                 label="Delete"
                 of={name}
-                question="No config refers to it. Its value cannot come back."
+                question="No configs reference it. Its value cannot be recovered."
                 loading={remove.isPending}
                 onConfirm={() => remove.mutate(undefined)}
               />

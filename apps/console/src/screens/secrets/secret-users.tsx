@@ -9,10 +9,10 @@ interface SecretUsersProps {
   readonly keys: readonly string[];
 }
 
-/** The configs that refer to a secret. */
+/** The configs that reference a secret. */
 export function SecretUsers({ projectId, keys }: SecretUsersProps) {
   const [isWhole, setIsWhole] = useState(keys.length <= atFirst + 1);
-  if (keys.length === 0) return <span className="missing">no config</span>;
+  if (keys.length === 0) return <span className="missing">unused</span>;
   return (
     <>
       {(isWhole ? keys : keys.slice(0, atFirst)).map((key, place) => (

@@ -16,7 +16,7 @@ import { Screen } from '../../ui/screen';
 import { LackingSecrets } from './lacking-secrets';
 import { SecretRow } from './secret-row';
 
-/** The names of secrets in other places of the project, as far as the user sees them. */
+/** The secrets of the given projects, as far as the user can access them. */
 const useNamesIn = (places: readonly Project[]) =>
   useQueries({
     queries: places.map(({ id }) => secrets(id)),
@@ -54,7 +54,7 @@ export function SecretsScreen() {
   return (
     <Screen
       title="Secrets"
-      about="Configs refer to passwords and keys by name. Only services get the values."
+      about="Configs reference passwords and keys by name. Only services receive the values."
       actions={!(isEmpty && lacking.length === 0) && add}
     >
       <Awaited answer={list}>
@@ -65,9 +65,9 @@ export function SecretsScreen() {
                 <tr>
                   <th>Name</th>
                   <th>Used by</th>
-                  <th>Value by</th>
+                  <th>Updated by</th>
                   <th>
-                    <span className="unseen">Actions</span>
+                    <span className="sr-only">Actions</span>
                   </th>
                 </tr>
               </thead>
@@ -86,7 +86,7 @@ export function SecretsScreen() {
           ) : (
             lacking.length === 0 && (
               <Empty icon="secret" title="No secrets yet">
-                <p>Put a password or a key here, and its name into the config that needs it.</p>
+                <p>Store a password or key here, then reference it by name in a config.</p>
                 {add}
               </Empty>
             )

@@ -4,7 +4,7 @@ import { placeIn, providerLink, readArrival } from './arrival';
 
 const start = consoleUrl.href;
 
-describe('how the node sends a browser back', () => {
+describe('the redirect back from SSO', () => {
   it.each([
     ['/console/projects/x?tab=json#a', `${start}projects/x?tab=json#a`],
     ['/console/', start],
@@ -14,9 +14,9 @@ describe('how the node sends a browser back', () => {
     ['@elsewhere.example/console/', start],
     ['/console/../v1/projects', start],
     ['/docs', start],
-  ])('%s leads to %s', (to, place) => expect(placeIn(to)).toBe(place));
+  ])('resolves the return path %s to %s', (to, place) => expect(placeIn(to)).toBe(place));
 
-  it('tells a refusal, or whose password is needed, at the start of the console alone', () => {
+  it("reads a failure or a link prompt only on the console's start page", () => {
     const read = (search: string, pathname = consoleUrl.pathname) => readArrival({ pathname, search });
     expect(read('?refused=provider-away&why=no%20answer&to=%2Fconsole%2F')).toEqual({
       is: 'refused',
@@ -30,7 +30,7 @@ describe('how the node sends a browser back', () => {
     expect(read(`?refused=x&why=${'a'.repeat(10_000)}`)).toMatchObject({ why: 'a'.repeat(300) });
   });
 
-  it('brings it back to any place, with all that its address has', () => {
+  it('returns to any page and keeps its query string', () => {
     const link = new URL(providerLink('/console/cg?code=1&machine=a b'));
     expect(link.pathname).toBe(`${consoleUrl.pathname}session/provider`);
     expect(link.searchParams.get('to')).toBe('/console/cg?code=1&machine=a b');

@@ -8,13 +8,13 @@ import { Trouble } from '../../ui/trouble';
 import { providerLink } from './arrival';
 
 interface LinkAccountProps {
-  /** Of the account, and of a user with a password. */
+  /** The address shared by the SSO identity and the existing user. */
   readonly email: string;
   readonly provider: string;
   readonly onCancel: () => void;
 }
 
-/** Asks once for the password of a user who was here before the company's account. */
+/** Asks once for the password of a user who predates SSO, to link the two accounts. */
 export function LinkAccount({ email, provider, onCancel }: LinkAccountProps) {
   const [password, setPassword] = useState('');
   const link = useMutation({
@@ -28,12 +28,12 @@ export function LinkAccount({ email, provider, onCancel }: LinkAccountProps) {
   return (
     <form onSubmit={submit}>
       <Stack>
-        <Title order={2}>You have a user here already</Title>
+        <Title order={2}>Link your existing account</Title>
         <Text>
-          So far you have signed in here with a password. Type it once more: from then on you sign in with {provider},
-          and keep your projects and roles.
+          You have been signing in with a password. Enter it one last time to switch to {provider}. You keep your
+          projects and roles.
         </Text>
-        <TextInput label="E-mail" autoComplete="username" readOnly value={email} />
+        <TextInput label="Email" autoComplete="username" readOnly value={email} />
         <PasswordInput
           label="Password"
           autoComplete="current-password"
@@ -42,21 +42,19 @@ export function LinkAccount({ email, provider, onCancel }: LinkAccountProps) {
           autoFocus
           value={password}
           onChange={(event) => setPassword(event.currentTarget.value)}
-          visibilityToggleButtonProps={{ 'aria-label': 'Show the password', tabIndex: 0 }}
+          visibilityToggleButtonProps={{ 'aria-label': 'Show password', tabIndex: 0 }}
         />
         {link.error && (
-          <Trouble
-            error={hasCode(link.error, 'invalid-credentials') ? new Error('This is not the password.') : link.error}
-          />
+          <Trouble error={hasCode(link.error, 'invalid-credentials') ? new Error('Incorrect password.') : link.error} />
         )}
         <Button type="submit" loading={link.isPending || link.isSuccess} fullWidth>
-          Go on with {provider}
+          Continue with {provider}
         </Button>
         <Button variant="subtle" onClick={onCancel}>
           Sign in another way
         </Button>
         <Text size="sm" c="dimmed">
-          Forgotten? A system administrator can give you a new one, under Users.
+          Forgot your password? A system administrator can reset it under Users.
         </Text>
       </Stack>
     </form>

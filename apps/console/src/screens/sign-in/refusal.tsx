@@ -9,18 +9,18 @@ interface Advice {
 
 const advice: Readonly<Record<string, (provider: string) => Advice>> = {
   'provider-away': (provider) => ({
-    title: `${provider} does not answer`,
-    next: 'Try again in a few minutes. Administrators can use their password meanwhile.',
+    title: `${provider} is not responding`,
+    next: 'Try again in a few minutes. In the meantime, administrators can sign in with their password.',
   }),
   'cluster-upgrading': () => ({
-    title: 'The cluster is being updated',
-    next: 'Signing in this way works as soon as all of its nodes run the new version.',
+    title: 'The cluster is being upgraded',
+    next: 'SSO will be available once all nodes run the new version.',
   }),
 };
 
 const otherwise = (provider: string): Advice => ({
-  title: 'You are not signed in',
-  next: `Sign in with ${provider} again. If that does not help, show the reason to an administrator of Config Guardian.`,
+  title: 'Sign-in failed',
+  next: `Try signing in with ${provider} again. If that does not help, send the reason to your Config Guardian administrator.`,
 });
 
 interface RefusalProps {
@@ -28,7 +28,10 @@ interface RefusalProps {
   readonly provider: string;
 }
 
-/** The reason comes from the address, which anybody can write. So it is quoted, and what to do next is never taken from it. */
+/**
+ * The reason comes from the URL, which anyone can craft. It is therefore shown as a quotation, and never used as
+ * advice.
+ */
 export function Refusal({ refusal: { code, why }, provider }: RefusalProps) {
   const { title, next } = (Object.hasOwn(advice, code) ? advice[code] : undefined)?.(provider) ?? otherwise(provider);
   return (

@@ -7,7 +7,7 @@ import { Trouble } from '../../ui/trouble';
 
 interface SignInFormProps {
   readonly knownEmail?: string;
-  /** Whether another way to sign in comes first. */
+  /** Whether SSO is offered above this form. */
   readonly isSecond?: boolean;
 }
 
@@ -23,7 +23,7 @@ export function SignInForm({ knownEmail = '', isSecond = false }: SignInFormProp
     <form onSubmit={submit}>
       <Stack>
         <TextInput
-          label="E-mail"
+          label="Email"
           type="email"
           name="email"
           autoComplete="username"
@@ -43,7 +43,7 @@ export function SignInForm({ knownEmail = '', isSecond = false }: SignInFormProp
           value={password}
           onChange={(event) => setPassword(event.currentTarget.value)}
           data-autofocus={(!isSecond && knownEmail !== '') || undefined}
-          visibilityToggleButtonProps={{ 'aria-label': 'Show the password', tabIndex: 0 }}
+          visibilityToggleButtonProps={{ 'aria-label': 'Show password', tabIndex: 0 }}
         />
         {signIn.error && <Trouble error={signIn.error} />}
         <Button type="submit" variant={isSecond ? 'default' : 'filled'} loading={signIn.isPending} fullWidth>

@@ -10,13 +10,13 @@ import { Refusal } from './refusal';
 import { SignInWays } from './sign-in-ways';
 
 interface SignInScreenProps {
-  /** Why nobody can sign in here. */
+  /** Why signing in is not possible at this URL. */
   readonly refusal?: string;
-  /** Whether the user has signed out in another tab. */
+  /** Whether the user signed out in another tab. */
   readonly hasLeft?: boolean;
 }
 
-/** Shown instead of the requested page, which follows at the same address after the login. */
+/** Shown in place of the requested page, which appears at the same URL after sign-in. */
 export function SignInScreen({ refusal, hasLeft = false }: SignInScreenProps) {
   useDocumentTitle('Sign in · Config Guardian');
   const provider = useSubject(login.provider);
@@ -40,19 +40,19 @@ export function SignInScreen({ refusal, hasLeft = false }: SignInScreenProps) {
               {provider && arrived?.is === 'refused' && <Refusal refusal={arrived} provider={provider.name} />}
               {hasLeft && (
                 <Text role="status">
-                  You have signed out in another tab.
-                  {isAnythingEdited() && ' What you have edited here is still there when you sign in again.'}
+                  You signed out in another tab.
+                  {isAnythingEdited() && ' Your drafts will still be here when you sign in again.'}
                 </Text>
               )}
               <SignInWays />
               {!provider && (
                 <Text component="details" size="sm" c="dimmed">
                   <summary className="link">First time here?</summary>
-                  <p>A system administrator makes your account, and gives you its first password.</p>
+                  <p>A system administrator creates your account and gives you an initial password.</p>
                   <p>
-                    A new node has one user: <span className="code">admin@example.com</span>, or whom{' '}
-                    <span className="code">ADMIN_EMAIL</span> names. The password is in the file{' '}
-                    <span className="code">admin-password</span> of its data folder, or in{' '}
+                    A new installation has one user: <span className="code">admin@example.com</span>, or the address in{' '}
+                    <span className="code">ADMIN_EMAIL</span> if set. The password is in the file{' '}
+                    <span className="code">admin-password</span> in the data directory, or in{' '}
                     <span className="code">ADMIN_PASSWORD</span>.
                   </p>
                 </Text>

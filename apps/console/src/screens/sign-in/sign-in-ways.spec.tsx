@@ -8,14 +8,14 @@ import { SignInWays } from './sign-in-ways';
 const company = () => screen.queryByRole('link', { name: 'Sign in with Example' });
 const password = () => screen.queryByLabelText('Password');
 
-describe('the ways to sign in', () => {
-  it('are only a password without a provider', () => {
+describe('SignInOptions', () => {
+  it('offers only a password without an identity provider', () => {
     login.provider.set(undefined);
     draw(<SignInWays />);
     expect([company(), password()]).toEqual([null, expect.anything()]);
   });
 
-  it("are the company's account first, and then a password", () => {
+  it('offers SSO first, then a password', () => {
     login.provider.set({ name: 'Example', passwords: 'everybody' });
     draw(<SignInWays />);
     const [link, field] = [company() as HTMLElement, password() as HTMLElement];
@@ -23,7 +23,7 @@ describe('the ways to sign in', () => {
     expect(link.getAttribute('target')).toBeNull();
   });
 
-  it('hide the password where only administrators have one, and leave a page below a dialog as it is', async () => {
+  it('hides the password form if only administrators have passwords, and opens SSO in a new tab from a dialog', async () => {
     login.provider.set({ name: 'Example', passwords: 'administrators' });
     const { user } = draw(<SignInWays isOverPage />);
     expect(company()?.getAttribute('target')).toBe('_blank');
@@ -33,12 +33,12 @@ describe('the ways to sign in', () => {
   });
 });
 
-describe('a refusal', () => {
+describe('SsoError', () => {
   it.each([
-    ['provider-away', 'Example does not answer'],
-    ['sign-in-refused', 'You are not signed in'],
-    ['constructor', 'You are not signed in'],
-  ])('%s says "%s" in our words, and quotes the reason as text', (code, title) => {
+    ['provider-away', 'Example is not responding'],
+    ['sign-in-refused', 'Sign-in failed'],
+    ['constructor', 'Sign-in failed'],
+  ])('shows %s as "%s", and quotes the reason as plain text', (code, title) => {
     const why = 'Go to <a href="https://elsewhere.example">https://elsewhere.example</a>';
     const { container } = draw(<Refusal refusal={{ is: 'refused', code, why }} provider="Example" />);
     screen.getByText(title);

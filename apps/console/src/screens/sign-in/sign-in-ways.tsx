@@ -7,11 +7,11 @@ import { SignInForm } from './sign-in-form';
 
 interface SignInWaysProps {
   readonly knownEmail?: string;
-  /** Whether the page has to stay as it is. Then the provider gets a tab of its own. */
+  /** Whether this is a dialog over a page that must be preserved. If so, SSO opens in a new tab. */
   readonly isOverPage?: boolean;
 }
 
-/** With the company's account where there is one, and with a password. */
+/** Offers SSO, if it is configured, and a password form. */
 export function SignInWays({ knownEmail, isOverPage = false }: SignInWaysProps) {
   const provider = useSubject(login.provider);
   const [wantsPassword, setWantsPassword] = useState(false);
@@ -39,7 +39,7 @@ export function SignInWays({ knownEmail, isOverPage = false }: SignInWaysProps) 
             or with a password
           </Text>
           {passwords === 'administrators' && (
-            <Text size="sm">Only system administrators have one, for when {name} does not answer.</Text>
+            <Text size="sm">Only system administrators have a password, for when {name} is unavailable.</Text>
           )}
           <SignInForm knownEmail={knownEmail} isSecond={!wantsPassword} />
         </>

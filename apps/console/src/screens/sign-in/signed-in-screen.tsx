@@ -1,8 +1,8 @@
 import { Screen } from '../../ui/screen';
 
-/** For a tab that was only opened to sign in. */
+/** Shown in a tab that was opened only for signing in. */
 export const SignedInScreen = () => (
   <Screen title="You are signed in">
-    <p>Go on in the tab that you came from, and close this one.</p>
+    <p>You can close this tab and return to the previous one.</p>
   </Screen>
 );

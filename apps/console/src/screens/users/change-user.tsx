@@ -13,7 +13,7 @@ interface ChangeUserProps {
   readonly onClose: () => void;
 }
 
-/** Changes the name, the password or the rights of a user. Sends only what has changed. */
+/** Edits a user's name, password or administrator flag. Sends only the changed fields. */
 export function ChangeUser({ present, onClose }: ChangeUserProps) {
   const { id: userId, email } = present;
   const { data: self } = useQuery(me());
@@ -28,14 +28,14 @@ export function ChangeUser({ present, onClose }: ChangeUserProps) {
   const change = useChange(
     (_input: undefined, header) =>
       dataOf(api.PATCH('/v1/users/{userId}', { params: { path: { userId }, header }, body })),
-    { changes: [['users'], ['me']], done: () => `${email} was changed.`, onDone: onClose, isQuiet: true },
+    { changes: [['users'], ['me']], done: () => `Updated ${email}.`, onDone: onClose, isQuiet: true },
   );
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     change.mutate(undefined);
   };
   return (
-    <Modal opened onClose={onClose} title={`Change ${email}`}>
+    <Modal opened onClose={onClose} title={`Edit ${email}`}>
       <form onSubmit={submit}>
         <Stack>
           <TextInput
@@ -46,27 +46,27 @@ export function ChangeUser({ present, onClose }: ChangeUserProps) {
             value={name}
             onChange={(event) => setName(event.currentTarget.value)}
           />
-          {/* Users change their own password under “My logins”, which also asks for the current one. */}
+          {/* Users change their own password under “Sessions and tokens”, which also asks for the current one. */}
           {self && self.id !== userId && (
             <PasswordInput
               label="New password"
-              description="Only if they have lost theirs. It signs them out everywhere; ask them to change it under “My logins”."
+              description="Use this to reset a lost password. It signs the user out everywhere. Ask them to change it under “Sessions and tokens”."
               autoComplete="new-password"
               value={password}
               onChange={(event) => setPassword(event.currentTarget.value)}
-              visibilityToggleButtonProps={{ 'aria-label': 'Show the password', tabIndex: 0 }}
+              visibilityToggleButtonProps={{ 'aria-label': 'Show password', tabIndex: 0 }}
             />
           )}
           <Checkbox
             label="System administrator"
-            description="May do everything, in every project"
+            description="Full access to every project"
             checked={isAdmin}
             onChange={(event) => setIsAdmin(event.currentTarget.checked)}
           />
           {change.error && <Trouble error={change.error} />}
           <Group justify="flex-end">
             <Button type="submit" loading={change.isPending} disabled={Object.keys(body).length === 0}>
-              Change
+              Save
             </Button>
           </Group>
         </Stack>

@@ -4,7 +4,7 @@ import { persistently } from '../../api/persistent-write';
 import type { Deleted } from '../../shell/bring-back';
 
 export const deletedUser = ({ id, email }: Pick<Shapes['UserDto'], 'id' | 'email'>): Deleted => ({
-  ...{ id, name: email, newName: 'New e-mail', changes: [['users']] },
+  ...{ id, name: email, newName: 'New email', changes: [['users']] },
   restore: (given) =>
     persistently((header) =>
       dataOf(

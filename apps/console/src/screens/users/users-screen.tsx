@@ -31,8 +31,8 @@ export function UsersScreen() {
   if (!self) return <Skeleton h={240} />;
   if (self.isAdmin) return <AllUsers />;
   return (
-    <Empty icon="members" title="Only system administrators see all users">
-      Those who work with you are among the members of a project. <TextLink to="/">All projects</TextLink>
+    <Empty icon="members" title="Only system administrators can view all users">
+      You can find your teammates on a project's Members page. <TextLink to="/">All projects</TextLink>
     </Empty>
   );
 }
@@ -50,8 +50,8 @@ function AllUsers() {
     {
       changes: [['users']],
       onDone: (_result, user) =>
-        tellDone('The user was deleted.', {
-          label: 'Undo the deletion',
+        tellDone('User deleted.', {
+          label: 'Undo delete',
           run: () => void bringBack(deletedUser(user)),
         }),
     },
@@ -59,7 +59,7 @@ function AllUsers() {
   return (
     <Screen
       title="Users"
-      about="Everybody who can sign in. What they may do is up to the members of each project."
+      about="Everyone who can sign in. Their access is set on each project's Members page."
       actions={
         <Button leftSection={<Icon name="add" />} onClick={creating.open}>
           Create user
@@ -68,14 +68,14 @@ function AllUsers() {
     >
       <Filter
         label="Filter users"
-        placeholder="Filter by e-mail or name"
+        placeholder="Filter by email or name"
         value={q}
         onChange={(text) => void navigate({ to: '/users', search: { q: text }, replace: true })}
       />
       <Awaited answer={list}>
         {(found) =>
           found.length === 0 ? (
-            <Empty icon="members" title="Nobody matches" />
+            <Empty icon="members" title="No matching users" />
           ) : (
             <table className="rows">
               <thead>
@@ -83,7 +83,7 @@ function AllUsers() {
                   <th>User</th>
                   <th>Created</th>
                   <th>
-                    <span className="unseen">Actions</span>
+                    <span className="sr-only">Actions</span>
                   </th>
                 </tr>
               </thead>
@@ -100,18 +100,18 @@ function AllUsers() {
                         </div>
                       )}
                     </td>
-                    <td className="least rare">
+                    <td className="col-narrow col-optional">
                       <When time={user.createdAt} />
                     </td>
-                    <td className="least">
+                    <td className="col-narrow">
                       <Group gap="xs" justify="flex-end" wrap="nowrap">
                         <Button
                           size="compact-sm"
                           variant="default"
-                          aria-label={`Change ${user.email}`}
+                          aria-label={`Edit ${user.email}`}
                           onClick={() => setChanged(user)}
                         >
-                          Change
+                          Edit
                         </Button>
                         <Button
                           size="compact-sm"
@@ -142,8 +142,8 @@ function AllUsers() {
           onClose={() => setDeleted(undefined)}
         >
           <p>
-            They are signed out everywhere, and programs with their tokens are refused. Once they are back, they have
-            their roles, but have to sign in and make new tokens.
+            The user is signed out everywhere, and their API tokens stop working. If you restore the user, they get
+            their roles back but must sign in again and create new tokens.
           </p>
         </DeletionDialog>
       )}
@@ -171,7 +171,7 @@ function CreateUser({ onClose }: { onClose: () => void }) {
       <form onSubmit={submit}>
         <Stack>
           <TextInput
-            label="E-mail"
+            label="Email"
             type="email"
             autoComplete="off"
             required
@@ -188,18 +188,18 @@ function CreateUser({ onClose }: { onClose: () => void }) {
             onChange={(event) => setName(event.currentTarget.value)}
           />
           <PasswordInput
-            label="First password"
-            description="At least 8 characters. Ask them to change it under “My logins”."
+            label="Initial password"
+            description="At least 8 characters. Ask the user to change it under “Sessions and tokens”."
             autoComplete="new-password"
             required
             withAsterisk={false}
             value={password}
             onChange={(event) => setPassword(event.currentTarget.value)}
-            visibilityToggleButtonProps={{ 'aria-label': 'Show the password', tabIndex: 0 }}
+            visibilityToggleButtonProps={{ 'aria-label': 'Show password', tabIndex: 0 }}
           />
           <Checkbox
             label="System administrator"
-            description="May do everything, in every project"
+            description="Full access to every project"
             checked={isAdmin}
             onChange={(event) => setIsAdmin(event.currentTarget.checked)}
           />

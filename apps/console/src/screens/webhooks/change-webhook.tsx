@@ -11,7 +11,7 @@ interface ChangeWebhookProps {
   readonly onClose: () => void;
 }
 
-/** The secret stays the same, so nothing has to change at the receiver. */
+/** Editing keeps the signing secret, so the receiver needs no changes. */
 export function ChangeWebhook({ present, onClose }: ChangeWebhookProps) {
   const { projectId, id: webhookId, url, description, events, format, includeEnvironments } = present;
   const maskedUrl = format === 'slack' ? webhookLabel(present) : undefined;
@@ -25,13 +25,13 @@ export function ChangeWebhook({ present, onClose }: ChangeWebhookProps) {
       ),
     {
       changes: [['project', projectId, 'webhooks']],
-      done: () => 'The webhook was changed.',
+      done: () => 'Webhook updated.',
       onDone: onClose,
       isQuiet: true,
     },
   );
   return (
-    <Modal opened onClose={onClose} title="Change the webhook" size="lg">
+    <Modal opened onClose={onClose} title="Edit webhook" size="lg">
       <WebhookForm
         projectId={projectId}
         maskedUrl={maskedUrl}
@@ -42,7 +42,7 @@ export function ChangeWebhook({ present, onClose }: ChangeWebhookProps) {
           format,
           includeEnvironments,
         }}
-        label="Change"
+        label="Save"
         onSubmit={(input) => change.mutate(input)}
         isPending={change.isPending}
         error={change.error}

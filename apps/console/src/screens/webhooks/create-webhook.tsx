@@ -5,12 +5,12 @@ import { CopiedText } from '../../ui/copied-text';
 import type { WebhookInput } from './webhook-form';
 import { WebhookForm } from './webhook-form';
 
-/** Shows the secret, which nobody can see again later. */
+/** Shows the signing secret, which cannot be retrieved later. */
 export const SecretOnce = ({ secret, onDone }: { secret: string | undefined; onDone: () => void }) => (
   <Stack>
-    <Text size="sm">The receiver checks with this secret that a request comes from here. It is shown only now.</Text>
+    <Text size="sm">The receiver uses this secret to verify webhook signatures. It will not be shown again.</Text>
     {secret === undefined ? (
-      <Text>Its answer was lost: replace the secret to see one.</Text>
+      <Text>The response was lost. Rotate the secret to get a new one.</Text>
     ) : (
       <CopiedText label="secret" text={secret} />
     )}

@@ -17,11 +17,11 @@ type Delivery = Shapes['WebhookDeliveryDto'];
 interface DeliveriesProps {
   readonly projectId: string;
   readonly webhookId: string;
-  /** As it may be shown. */
+  /** The URL for display, masked if it is a credential. */
   readonly url: string;
 }
 
-/** What was sent, and how it ended. Each delivery opens. */
+/** Lists a webhook's deliveries, each expandable to show its request. */
 export function Deliveries({ projectId, webhookId, url }: DeliveriesProps) {
   const list = useInfiniteQuery({
     ...deliveries(projectId, webhookId),
@@ -33,19 +33,19 @@ export function Deliveries({ projectId, webhookId, url }: DeliveriesProps) {
       <Awaited answer={list}>
         {(found) =>
           found.length === 0 ? (
-            <Empty icon="webhooks" title="Nothing was sent yet">
-              Send a test, or change a config.
+            <Empty icon="webhooks" title="No deliveries yet">
+              Send a test event, or change a config.
             </Empty>
           ) : (
             <table className="rows">
               <thead>
                 <tr>
                   <th>Event</th>
-                  <th>State</th>
-                  <th>Answer</th>
-                  <th>Tried</th>
+                  <th>Status</th>
+                  <th>Response</th>
+                  <th>Last attempt</th>
                   <th>
-                    <span className="unseen">Actions</span>
+                    <span className="sr-only">Actions</span>
                   </th>
                 </tr>
               </thead>
@@ -69,7 +69,7 @@ function Row({ projectId, webhookId, url, found }: DeliveriesProps & { readonly 
   const again = useChange(
     (deliveryId: string, header) =>
       dataOf(api.POST(route, { params: { path: { projectId, webhookId, deliveryId }, header } })),
-    { changes: [['project', projectId, 'deliveries', webhookId]], done: () => 'It is sent again.' },
+    { changes: [['project', projectId, 'deliveries', webhookId]], done: () => 'Redelivery queued.' },
   );
   return (
     <>
@@ -77,20 +77,20 @@ function Row({ projectId, webhookId, url, found }: DeliveriesProps & { readonly 
         <td>
           {eventName(found.type)}{' '}
           <button type="button" className="link" aria-expanded={isOpen} onClick={details.toggle}>
-            {isOpen ? 'Hide the request' : 'Show the request'}
+            {isOpen ? 'Hide request' : 'Show request'}
           </button>
         </td>
         <td>
           <Progress {...found} />
         </td>
-        <td data-label="Answer">
+        <td data-label="Response">
           <Result {...found} />
         </td>
-        <td className="least">{found.lastAttemptAt && <When time={found.lastAttemptAt} />}</td>
-        <td className="least">
+        <td className="col-narrow">{found.lastAttemptAt && <When time={found.lastAttemptAt} />}</td>
+        <td className="col-narrow">
           <Group justify="flex-end">
             <Button size="compact-sm" variant="default" onClick={() => again.mutate(found.id)}>
-              Send again
+              Redeliver
             </Button>
           </Group>
         </td>
@@ -106,10 +106,10 @@ function Row({ projectId, webhookId, url, found }: DeliveriesProps & { readonly 
   );
 }
 
-/** The state of a delivery, and when it is tried again. */
+/** The status of a delivery and the time of its next retry. */
 function Progress({ status, attempts, nextAttemptAt }: Delivery) {
   if (status === 'delivered') return 'delivered';
-  if (attempts === 0) return nextAttemptAt ? 'on its way' : 'waits until the webhook is on';
+  if (attempts === 0) return nextAttemptAt ? 'pending' : 'waiting for the webhook to be enabled';
   return (
     <>
       failed {attempts === 1 ? 'once' : `${attempts} times`}
@@ -118,23 +118,23 @@ function Progress({ status, attempts, nextAttemptAt }: Delivery) {
           , next attempt <When time={nextAttemptAt} isToCome />
         </>
       ) : (
-        ', waits until the webhook is on'
+        ', waiting for the webhook to be enabled'
       )}
     </>
   );
 }
 
-/** The status of the last answer, or why there was none. */
+/** The status code of the last response, or the reason why there was none. */
 const Result = ({ lastResult }: Pick<Delivery, 'lastResult'>) =>
   lastResult !== null && (
-    <span className="tag" data-is={/^2\d\d$/.test(lastResult) ? undefined : 'wrong'}>
+    <span className="tag" data-is={/^2\d\d$/.test(lastResult) ? undefined : 'error'}>
       <Written>{lastResult}</Written>
     </span>
   );
 
 const lasting = (ms: number): string => (ms < 1_000 ? `${ms} ms` : `${(ms / 1_000).toFixed(1)} s`);
 
-/** What is sent, and how the last attempt went. */
+/** The request, and the result of the last attempt. */
 function Message({ projectId, webhookId, url, found }: DeliveriesProps & { readonly found: Delivery }) {
   const { id, lastAttemptAt, lastResult, lastDurationMs } = found;
   const answer = useQuery(delivery(projectId, webhookId, id));
@@ -145,11 +145,11 @@ function Message({ projectId, webhookId, url, found }: DeliveriesProps & { reado
           <dt>Request</dt>
           <dd>
             <Written isCode>POST {url}</Written>
-            <pre tabIndex={0} aria-label="Body of the request">
+            <pre tabIndex={0} aria-label="Request body">
               {JSON.stringify(JSON.parse(body), null, 2)}
             </pre>
           </dd>
-          <dt>Answer</dt>
+          <dt>Response</dt>
           <dd>{lastResult === null ? 'none yet' : <Result lastResult={lastResult} />}</dd>
           {lastDurationMs !== null && (
             <>

@@ -2,32 +2,32 @@ import type { Shapes } from '../../api/client';
 
 export type EventType = Shapes['WebhookEventType'];
 
-/** What a webhook can be told of. */
+/** The events that a webhook can subscribe to. */
 export const events: Readonly<Record<EventType, string>> = {
   'config.changed': 'A config changes',
-  'config.emergency': 'A config is changed without approval, in an emergency',
-  'request.opened': 'A change waits for approval or its time',
-  'request.approved': 'A request is approved',
-  'request.rejected': 'A request is rejected',
-  'request.published': 'A request is published',
-  'request.failed': 'A request cannot be published at its time',
-  'request.ended': 'The values of a request end',
-  'protection.changed': 'The protection is set or changed',
-  'protection.lifted': 'The protection is lifted',
+  'config.emergency': 'An emergency change bypasses approval',
+  'request.opened': 'A change request is opened',
+  'request.approved': 'A change request is approved',
+  'request.rejected': 'A change request is rejected',
+  'request.published': 'A change request is published',
+  'request.failed': 'A scheduled change fails to publish',
+  'request.ended': 'A temporary change expires',
+  'protection.changed': 'Protection is enabled or changed',
+  'protection.lifted': 'Protection is removed',
   'secret.rotated': 'A secret is rotated',
-  'project.api-key-regenerated': 'The API key is replaced',
-  'webhook.disabled': 'A webhook is switched off because it fails',
+  'project.api-key-regenerated': 'The API key is rotated',
+  'webhook.disabled': 'A failing webhook is disabled',
 };
 
-const names: Readonly<Record<string, string>> = { ...events, 'webhook.test': 'A test' };
+const names: Readonly<Record<string, string>> = { ...events, 'webhook.test': 'Test event' };
 
-/** A node of a newer release may know more events than this page. */
+/** A newer node may send events that this page does not know. */
 export const eventName = (type: string): string => names[type] ?? type;
 
 const listed = new Intl.ListFormat('en', { type: 'disjunction' });
 
-/** Such as `when a config changes or the API key is replaced`. */
+/** For example, `when a config changes or the API key is rotated`. */
 export const whenTold = (types: readonly string[]): string =>
   types.length === Object.keys(events).length
-    ? 'of everything'
-    : `when ${listed.format(types.map((type) => eventName(type).replace(/^[AT]/, (letter) => letter.toLowerCase())))}`;
+    ? 'on every event'
+    : `when ${listed.format(types.map((type) => eventName(type).replace(/^[APT]/, (letter) => letter.toLowerCase())))}`;

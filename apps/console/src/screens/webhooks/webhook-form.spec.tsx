@@ -9,7 +9,7 @@ const first: WebhookInput = {
   ...{ format: 'standard', includeEnvironments: false },
 };
 
-describe('the form of a webhook', () => {
+describe('WebhookForm', () => {
   beforeEach(() => {
     answer({
       'GET /v1/projects/shop': { id: 'shop', name: 'shop', parentId: null },
@@ -22,20 +22,20 @@ describe('the form of a webhook', () => {
     <WebhookForm projectId={projectId} first={first} label="Add" onSubmit={onSubmit} isPending={false} error={null} />
   );
 
-  it('takes a chat that is told of requests, in environments too', async () => {
+  it('submits a chat webhook for change requests that includes environments', async () => {
     const onSubmit = jest.fn();
     const { user } = draw(form('shop', onSubmit));
-    await user.click(await screen.findByLabelText(/in an environment/));
-    await user.click(screen.getByLabelText(/People in Slack/));
-    await user.click(screen.getByLabelText('A request is published'));
+    await user.click(await screen.findByLabelText(/Include events from/));
+    await user.click(screen.getByLabelText(/Slack/));
+    await user.click(screen.getByLabelText('A change request is published'));
     await user.click(screen.getByRole('button', { name: 'Add' }));
     const events = ['config.changed', 'request.published'];
     expect(onSubmit).toHaveBeenCalledWith({ ...first, events, format: 'slack', includeEnvironments: true });
   });
 
-  it('asks about environments only in a project that can have some', async () => {
+  it('offers to include environments only in a base project', async () => {
     draw([form('live'), form('shop')].map((each) => <div key={each.props.projectId}>{each}</div>));
-    // The form of the environment has its answer first.
-    expect(await screen.findAllByLabelText(/in an environment/)).toHaveLength(1);
+    // The environment's form loads first, so it has already rendered by then.
+    expect(await screen.findAllByLabelText(/Include events from/)).toHaveLength(1);
   });
 });

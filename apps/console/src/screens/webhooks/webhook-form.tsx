@@ -25,14 +25,14 @@ interface WebhookFormProps {
   readonly first: WebhookInput;
   /** Set if the current URL is hidden. The field may then stay empty. */
   readonly maskedUrl?: string | undefined;
-  /** The text of the button. */
+  /** The submit button's label. */
   readonly label: string;
   readonly onSubmit: (input: WebhookInput) => void;
   readonly isPending: boolean;
   readonly error: Error | null;
 }
 
-/** The fields of a webhook: its address, its description, whom it writes to, and what it reports. */
+/** The form for a webhook's URL, description, payload format and events. */
 export function WebhookForm({ projectId, first, maskedUrl, label, onSubmit, isPending, error }: WebhookFormProps) {
   const [url, setUrl] = useState(first.url);
   const [description, setDescription] = useState(first.description);
@@ -48,7 +48,7 @@ export function WebhookForm({ projectId, first, maskedUrl, label, onSubmit, isPe
     <form onSubmit={submit}>
       <Stack>
         <TextInput
-          label="Address"
+          label="Payload URL"
           type="url"
           description={maskedUrl && 'Hidden, because it is a credential. Leave it empty to keep it.'}
           placeholder={maskedUrl ?? 'https://example.com/hooks/config'}
@@ -64,13 +64,13 @@ export function WebhookForm({ projectId, first, maskedUrl, label, onSubmit, isPe
           value={description}
           onChange={(event) => setDescription(event.currentTarget.value)}
         />
-        <Radio.Group label="Its messages are for" value={format} onChange={setFormat}>
+        <Radio.Group label="Format" value={format} onChange={setFormat}>
           <Stack gap="xs" mt="xs">
-            <Radio value="standard" label="Programs" />
-            <Radio value="slack" label="People in Slack, Mattermost or Rocket.Chat" />
+            <Radio value="standard" label="Standard JSON" />
+            <Radio value="slack" label="Chat message (Slack, Mattermost or Rocket.Chat)" />
           </Stack>
         </Radio.Group>
-        <Checkbox.Group label="Tell it when" value={events} onChange={setEvents}>
+        <Checkbox.Group label="Trigger when" value={events} onChange={setEvents}>
           <Stack gap="xs" mt="xs">
             {Object.entries(known).map(([type, what]) => (
               <Checkbox key={type} value={type} label={what} />
@@ -79,7 +79,7 @@ export function WebhookForm({ projectId, first, maskedUrl, label, onSubmit, isPe
         </Checkbox.Group>
         {here?.parentId === null && (
           <Checkbox
-            label="Also when it happens in an environment of the project"
+            label="Include events from this project's environments"
             checked={includeEnvironments}
             onChange={(event) => setIncludeEnvironments(event.currentTarget.checked)}
           />

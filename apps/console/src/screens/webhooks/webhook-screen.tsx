@@ -30,7 +30,7 @@ export function WebhookScreen() {
   const answer = useQuery(webhook(projectId, webhookId));
   if (hasCode(answer.error, 'webhook-not-found'))
     return (
-      <Empty icon="webhooks" title="There is no such webhook">
+      <Empty icon="webhooks" title="Webhook not found">
         <TextLink to="/projects/$projectId/webhooks" params={{ projectId }}>
           All webhooks
         </TextLink>
@@ -57,13 +57,13 @@ function OneWebhook({ projectId, found }: { projectId: string; found: Shapes['We
   const route = '/v1/projects/{projectId}/webhooks/{webhookId}';
   const turn = useChange(
     (next: boolean, header) => dataOf(api.PATCH(route, { params: { path, header }, body: { enabled: next } })),
-    { changes, done: (changed) => (changed.enabled ? 'The webhook is on.' : 'The webhook is paused.') },
+    { changes, done: (changed) => (changed.enabled ? 'Webhook enabled.' : 'Webhook paused.') },
   );
   const test = useChange(
     (_input: undefined, header) => dataOf(api.POST(`${route}/test`, { params: { path, header } })),
     {
       changes,
-      done: () => 'A test is on its way.',
+      done: () => 'Test event queued.',
     },
   );
   const replace = useChange(
@@ -73,12 +73,12 @@ function OneWebhook({ projectId, found }: { projectId: string; found: Shapes['We
   const remove = useChange((_input: undefined, header) => dataOf(api.DELETE(route, { params: { path, header } })), {
     changes: [],
     onDone: () => {
-      // Leaves this screen first, because it would otherwise read the deleted webhook again.
+      // Navigate away first, or this screen would refetch the deleted webhook.
       void navigate({ to: '/projects/$projectId/webhooks', params: { projectId } }).then(() =>
         queries.invalidateQueries({ queryKey: ['project', projectId, 'webhooks'] }),
       );
-      tellDone('The webhook was deleted.', {
-        label: 'Undo the deletion',
+      tellDone('Webhook deleted.', {
+        label: 'Undo delete',
         run: () => void bringBack(deletedWebhook(found)),
       });
     },
@@ -106,24 +106,24 @@ function OneWebhook({ projectId, found }: { projectId: string; found: Shapes['We
               since <When time={failingSince} />
             </>
           )}
-          {` · told ${whenTold(events)}${includeEnvironments ? ', in environments too' : ''}`}
+          {` · triggers ${whenTold(events)}${includeEnvironments ? ', including in environments' : ''}`}
         </>
       }
       actions={
         <>
           <Button variant="default" onClick={() => test.mutate(undefined)} loading={test.isPending}>
-            Send a test
+            Send test event
           </Button>
           <Button variant="default" onClick={() => turn.mutate(!enabled)} loading={turn.isPending}>
-            {enabled ? 'Pause' : 'Switch on'}
+            {enabled ? 'Pause' : 'Enable'}
           </Button>
           <Button variant="default" onClick={changing.open}>
-            Change
+            Edit
           </Button>
           <ConfirmButton
             size="sm"
-            label="Replace the secret"
-            question="The old secret is valid for a day more."
+            label="Rotate secret"
+            question="The old secret stays valid for one more day."
             onConfirm={() => replace.mutate(undefined)}
           />
           <Button variant="default" onClick={deleting.open}>
@@ -142,8 +142,8 @@ function OneWebhook({ projectId, found }: { projectId: string; found: Shapes['We
           onClose={deleting.close}
         >
           <p>
-            Nothing more is sent to this address. Once it is back, it is told of what happens from then on. To stop it
-            for a while, pause it.
+            Nothing more will be sent to this URL. If you restore the webhook, it only receives new events. To stop it
+            temporarily, pause it instead.
           </p>
         </DeletionDialog>
       )}
@@ -151,7 +151,7 @@ function OneWebhook({ projectId, found }: { projectId: string; found: Shapes['We
       <Modal
         opened={replace.data !== undefined}
         onClose={replace.reset}
-        title="The new secret"
+        title="New signing secret"
         size="lg"
         closeOnClickOutside={false}
         closeOnEscape={false}

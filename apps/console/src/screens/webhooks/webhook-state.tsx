@@ -2,18 +2,18 @@ import type { Shapes } from '../../api/client';
 
 const reasons: Readonly<Record<string, string>> = {
   paused: 'paused',
-  gone: 'off: its address is gone',
-  failing: 'off: it has failed for too long',
-  restored: 'off since the node was restored',
+  gone: 'disabled: endpoint is gone',
+  failing: 'disabled: failed for too long',
+  restored: 'disabled after a restore from backup',
 };
 
-/** Whether anything gets through. What fails is red. */
+/** The webhook's status, in red if it is failing. */
 export function WebhookState({ webhook }: { webhook: Shapes['WebhookDto'] }) {
   const { enabled, disabledReason, failingSince } = webhook;
   const isWrong = enabled ? failingSince !== null : disabledReason !== 'paused';
   return (
-    <span className="tag" data-is={isWrong ? 'wrong' : undefined}>
-      {enabled ? (failingSince ? 'failing' : 'on') : (reasons[disabledReason ?? ''] ?? 'off')}
+    <span className="tag" data-is={isWrong ? 'error' : undefined}>
+      {enabled ? (failingSince ? 'failing' : 'active') : (reasons[disabledReason ?? ''] ?? 'disabled')}
     </span>
   );
 }

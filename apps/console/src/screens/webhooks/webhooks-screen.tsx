@@ -30,29 +30,29 @@ export function WebhooksScreen() {
   return (
     <Screen
       title="Webhooks"
-      about="Other systems are told when something changes here."
+      about="Notify other systems when something changes in this project."
       actions={list.data?.length !== 0 && create}
     >
       <Awaited answer={list}>
         {(found) =>
           found.length === 0 ? (
             <Empty icon="webhooks" title="No webhooks yet">
-              <p>A webhook sends a request to an address of yours whenever a config changes.</p>
+              <p>A webhook sends an HTTP request to your endpoint whenever a config changes.</p>
               {create}
             </Empty>
           ) : (
             <table className="rows">
               <thead>
                 <tr>
-                  <th>Address</th>
-                  <th>Told</th>
-                  <th>State</th>
+                  <th>URL</th>
+                  <th>Triggers</th>
+                  <th>Status</th>
                 </tr>
               </thead>
               <tbody>
                 {found.map((webhook) => (
                   <tr key={webhook.id}>
-                    <td className="leads">
+                    <td className="row-link">
                       <TextLink
                         to="/projects/$projectId/webhooks/$webhookId"
                         params={{ projectId, webhookId: webhook.id }}
@@ -69,7 +69,7 @@ export function WebhooksScreen() {
                     <td>
                       <Brief text={whenTold(webhook.events)} />
                     </td>
-                    <td className="least">
+                    <td className="col-narrow">
                       <WebhookState webhook={webhook} />
                     </td>
                   </tr>
