@@ -93,12 +93,16 @@ const path = (name: string): string => join(directory.path, name);
 const inUse: Server = createServer();
 afterAll(() => directory.remove());
 
-function wrongValue({ name, takes, secret }: Setting<unknown>): Refusal {
+function wrongValue({ name, expected, secret }: Setting<unknown>): Refusal {
   const value = wrongValues[name] ?? '';
   // The long one is told by its length: it could be anything.
   const plain = value.length > 200 ? `a text of ${value.length} characters` : JSON.stringify(value);
   const got = secret ? 'a secret of another form' : plain;
-  return { what: name, variables: () => ({ [name]: value }), says: () => [`${name}: got ${got}; it takes ${takes}`] };
+  return {
+    what: name,
+    variables: () => ({ [name]: value }),
+    says: () => [`${name}: got ${got}; expected ${expected}`],
+  };
 }
 
 const provider = {

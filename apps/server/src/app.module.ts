@@ -40,7 +40,7 @@ export interface AppOptions {
   readonly windowLength?: ConsensusOptions['windowLength'];
 }
 
-/** What has no rows of its own. Express tries one route after the other: before all others what is asked most. */
+/** Modules without tables of their own. Express matches routes in order, so the busiest ones come first. */
 const first = [HealthModule, ReadModule];
 const last = [
   ...[
@@ -55,7 +55,7 @@ const last = [
   ...[BackupModule, TelemetryModule, ConsoleModule],
 ];
 
-/** The composition root: every module, and what runs around every handler. */
+/** The composition root: all modules, plus the global filter, guard and interceptor. */
 @Module({})
 export class AppModule {
   static async with({ environment, onFatal, log, windowLength }: AppOptions): Promise<DynamicModule> {

@@ -1,4 +1,4 @@
-// Crontabs call this file: the same as `config-guardian backup`.
+// Entry point for cron jobs; equivalent to `config-guardian backup`.
 import './common/no-debugger';
 import { backupCommand, run } from './operator/program';
 

@@ -34,10 +34,10 @@ import { FastReads } from './read/fast/fast-reads';
 import { FastWatches } from './read/fast/fast-watches';
 import { tracesTarget } from './common/settings/otlp-target';
 
-/** The whole application, ready to be initialised: the same for `main` and for the tests. */
+/** Creates the application, ready to be initialized. Used by both `main` and the tests. */
 export async function createApp(options: AppOptions): Promise<NestExpressApplication> {
   const app = await NestFactory.create<NestExpressApplication>(await AppModule.with(options), {
-    // The caller prints errors from before the logger exists, in one line.
+    // Errors thrown before the logger exists are printed by the caller, as one line.
     logger: false,
     bodyParser: false,
     abortOnError: false,
@@ -67,7 +67,7 @@ export async function createApp(options: AppOptions): Promise<NestExpressApplica
   return app;
 }
 
-/** Loads the code for tracing only if an endpoint is set. */
+/** Loads the tracing code only if an endpoint is configured. */
 async function startTraces({ environment }: AppOptions, circuits: Circuits, logger: PinoLogger): Promise<void> {
   const target = tracesTarget(environment);
   if (!target) return;
@@ -75,7 +75,7 @@ async function startTraces({ environment }: AppOptions, circuits: Circuits, logg
   traceWith(startTracing(target, environment, circuits, logger));
 }
 
-/** Read workers terminate TLS and call the node over plain HTTP, on a Unix socket. */
+/** If there are read workers, they terminate TLS and call the node over plain HTTP on a Unix socket. */
 const terminatesTls = ({ tlsCert, readWorkers }: Environment): boolean => tlsCert !== null && readWorkers === 0;
 
 const tlsOf = ({ tlsCert, tlsKey, adminTlsCa }: Environment) =>
@@ -96,12 +96,12 @@ function configureApp(app: NestExpressApplication, { environment }: AppOptions, 
   const { marks } = app.get(AccessTokenSecrets, { strict: false });
   app.use(contextMiddleware(environment.requestTimeoutMs, marks), accessLog(logger));
   if (environment.corsOrigins) app.enableCors(corsOptions(environment.corsOrigins));
-  // This comes after CORS, so that pages of allowed origins can read why they are refused, and Retry-After.
+  // After CORS, so that pages from allowed origins can read the error and Retry-After.
   app.use(app.get(AddressLimit, { strict: false }).refusals());
   if (environment.requireHttps) app.use(requireHttps());
   app.use(pageFiles());
   app.use(requireReadiness(app.get(Readiness)), pacedRequests());
-  // This comes after CORS, because browsers send no client certificate with a preflight.
+  // After CORS, because browsers send no client certificate with a preflight.
   if (environment.adminTlsCa) app.use(requireClientCertificate());
   app.use(slowReaders(unreadAnswerMs), compressedAnswers());
   const authentication = app.get(AdminAuthentication, { strict: false });

@@ -17,10 +17,7 @@ import { tokensFeature } from './tokens/tokens.feature';
 import { usersFeature } from './users/users.feature';
 import { webhooksFeature } from './webhooks/webhooks.feature';
 
-/**
- * All features with tables or commands, each after those that it builds on. A test checks that no `*.feature.ts` is
- * missing.
- */
+/** All features with tables or commands, in dependency order. A test checks that no `*.feature.ts` is missing. */
 const everyFeature: readonly Feature[] = [
   usersFeature,
   authFeature,
@@ -39,11 +36,14 @@ const everyFeature: readonly Feature[] = [
   clusterFeature,
 ];
 
-/** The groups of all their routes, each with a sentence. */
+/** The OpenAPI tags of all features, with their descriptions. */
 export const everyTag: Readonly<Record<string, string>> = Object.assign({}, ...everyFeature.map(({ tags }) => tags));
 
 export const createRegistry = (): CommandRegistry => new CommandRegistry(...everyFeature);
 
-/** Express tries routes in order: configs, which get the most requests, come before projects, roles and users. */
+/**
+ * Reversed, because Express matches routes in order: configs get the most requests, so they come before projects, roles
+ * and users.
+ */
 export const everyFeatureModule = (): Promise<readonly Type[]> =>
   Promise.all(everyFeature.toReversed().flatMap(({ module }) => (module ? [module()] : [])));

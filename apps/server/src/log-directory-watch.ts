@@ -3,8 +3,8 @@ import { stat } from 'node:fs/promises';
 const checkIntervalMs = 1_000;
 
 /**
- * Calls back when somebody has removed the directory of the log while the node runs: Linux lets it go on writing to files that
- * nobody can open any more. A restore moves the directory away for a moment, so it has to be missing twice.
+ * Calls back if the log directory is removed while the node runs, because Linux would let the node keep writing to the
+ * deleted files. A restore moves the directory briefly, so it must be missing in two consecutive checks.
  */
 export function watchLogDirectory(directory: string, onRemoved: (message: string) => void): void {
   let wasMissing = false;
@@ -16,8 +16,9 @@ export function watchLogDirectory(directory: string, onRemoved: (message: string
     if (isMissing && wasMissing) {
       clearInterval(watch);
       onRemoved(
-        `${directory} was removed while the node ran: it ends, because no change would outlast it. ` +
-          'If it was moved, move it back. Otherwise replace this node, or restore a backup if it is the only one.',
+        `${directory} was removed while the node was running. Exiting, because new writes would be lost. If the ` +
+          'directory was moved, move it back. Otherwise replace this node, or restore a backup if it is the only ' +
+          'node.',
       );
     }
     wasMissing = isMissing;

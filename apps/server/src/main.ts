@@ -1,9 +1,11 @@
-// Service units and images start a node by this file: the same as `config-guardian start`.
+// Entry point for service units and container images; equivalent to `config-guardian start`.
 import './common/no-debugger';
 import { start } from './operator/start';
 
 const ignored = process.argv.slice(2).join(' ');
 if (ignored !== '')
-  process.stderr.write(`A node takes no arguments, and ignores ${ignored}: PORT=9000 npm start sets a port.\n`);
+  process.stderr.write(
+    `A node takes no arguments; ignoring ${ignored}. Use environment variables instead, such as PORT=9000 npm start.\n`,
+  );
 
 void start();

@@ -4,25 +4,28 @@ const database = { host: 'db.internal', port: 5432 };
 const someone = { email: 'ada@example.com', password: 'correct horse battery staple', name: 'Ada Lovelace' };
 
 /**
- * Example bodies that work on /docs as they are, or after one obvious change. Bodies generated from the examples of
- * their members would contain ids and versions that do not exist, and alternatives that exclude each other.
+ * Example bodies that work on /docs as they are, or after one obvious edit. Bodies generated from field examples would
+ * contain nonexistent IDs and versions, and mutually exclusive fields.
  */
 const bodies: Readonly<Record<string, unknown>> = {
-  login: { email: 'admin@example.com', password: 'the text in the file DATA_DIR/admin-password' },
+  login: { email: 'admin@example.com', password: 'the contents of DATA_DIR/admin-password' },
   createUser: someone,
   registerUser: someone,
   updateUser: { name: 'Ada King' },
   grantRole: { email: 'ada@example.com', role: 'editor' },
-  createProject: { name: 'shop', description: 'What the shop is configured with' },
-  updateProject: { description: 'What the shop and its checkout are configured with' },
-  createConfig: { key: 'database.primary', schemaId: 'the id of a schema', content: database },
+  createProject: { name: 'shop', description: 'Settings for the shop' },
+  updateProject: { description: 'Settings for the shop and its checkout' },
+  createConfig: { key: 'database.primary', schemaId: 'the ID of a schema', content: database },
   updateConfig: { content: { ...database, port: 5433 }, expectedVersion: 1 },
   createChangeset: {
     title: 'Move the database',
     items: [
       {
-        ...{ projectId: 'the id of a project', key: 'database.primary', operation: 'update' },
-        ...{ content: { ...database, port: 5433 }, expectedVersion: 1 },
+        projectId: 'the ID of a project',
+        key: 'database.primary',
+        operation: 'update',
+        content: { ...database, port: 5433 },
+        expectedVersion: 1,
       },
     ],
   },
@@ -44,13 +47,13 @@ export function operationsOf(document: OpenAPIObject): readonly Operation[] {
   );
 }
 
-/** Adds the bodies to their operations. Throws for an unknown operation, so that a renamed one is noticed. */
+/** Adds the example bodies to their operations. Throws for an unknown operation, so that a rename is noticed. */
 export function addExampleBodies(document: OpenAPIObject): void {
   const operations = new Map(operationsOf(document).map((operation) => [operation.operationId, operation]));
   for (const [operationId, example] of Object.entries(bodies)) {
     const body = operations.get(operationId)?.requestBody;
     const media = body && 'content' in body ? body.content['application/json'] : undefined;
-    if (!media) throw new Error(`there is an example for ${operationId}, which takes no JSON`);
+    if (!media) throw new Error(`${operationId} has an example body but does not accept JSON`);
     media.example = example;
   }
 }

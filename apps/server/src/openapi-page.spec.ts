@@ -8,7 +8,7 @@ import { documentForPage } from './openapi-page';
 const text = readFileSync(join(__dirname, '..', '..', '..', 'openapi', 'openapi.yaml'), 'utf8');
 const document = parse(text) as OpenAPIObject;
 
-/** Each would be shown below the operation, with an example of its own. */
+/** Lists the error responses that Swagger UI would render with an example each. */
 const shownErrors = (shown: OpenAPIObject): readonly string[] =>
   operationsOf(shown).flatMap(({ operationId, responses }) =>
     Object.entries(responses).flatMap(([status, response]) =>
@@ -22,18 +22,18 @@ const filledIn = (shown: OpenAPIObject): readonly string[] =>
     ),
   );
 
-describe('the document behind /docs', () => {
-  it('has no examples of errors, which would make each operation several screens tall', () => {
+describe('the document served to /docs', () => {
+  it('has no error examples, which would make each operation several screens tall', () => {
     expect(shownErrors(document).length).toBeGreaterThan(operationsOf(document).length);
     expect(shownErrors(documentForPage(document))).toEqual([]);
   });
 
-  it('has no examples of parameters, which would be sent as their values', () => {
+  it('has no parameter examples, which Swagger UI would send as values', () => {
     expect(filledIn(document).length).toBeGreaterThan(0);
     expect(filledIn(documentForPage(document))).toEqual([]);
   });
 
-  it('leads to no address that nobody has', () => {
+  it('contains no placeholder domain', () => {
     expect(text).not.toContain('config-guardian.example');
   });
 });

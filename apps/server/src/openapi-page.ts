@@ -1,10 +1,10 @@
 import type { OpenAPIObject } from '@nestjs/swagger';
 import { operationsOf } from './openapi-examples';
 
-/** A function for the browser. The page gets it as text, so it can use nothing from this file. */
+/** Builds a function that runs in the browser. It is sent as source text, so it cannot use anything from this file. */
 const inBrowser = (parameters: string, body: string): unknown => new Function(parameters, body);
 
-/** Filters operations by path, name and summary; Swagger UI itself only looks at tags. */
+/** Filters operations by path, name and summary. Swagger UI's own filter matches only tags. */
 const findOperations = inBrowser(
   'groups, phrase',
   `
@@ -18,7 +18,7 @@ const findOperations = inBrowser(
     .filter((group) => group.get('operations').size > 0);`,
 );
 
-/** Sends requests to where the page is, which a proxy may have below a path. */
+/** Prefixes requests with the page's base path, in case a proxy serves the API under a subpath. */
 const requestInterceptor = inBrowser(
   'request',
   `
@@ -27,7 +27,10 @@ const requestInterceptor = inBrowser(
   return request;`,
 );
 
-/** The access token survives reloads until the tab is closed. API keys are never stored: they are valid for long. */
+/**
+ * Keeps the access token across reloads until the tab is closed. API keys are never stored, because they are
+ * long-lived.
+ */
 const onComplete = inBrowser(
   '',
   `
@@ -41,13 +44,13 @@ const onComplete = inBrowser(
 );
 
 /**
- * Hides the menu of servers (there is one), the column of links (there are none) and menus of a single type. Replaces the
- * hint of the filter, which says "by tag": the filter of this page finds more. The rest makes an operation fit two screens.
+ * Hides the server menu (there is only one), the links column (there are none) and single-option menus. Replaces the
+ * filter's "by tag" placeholder, because our filter matches more. The rest makes an operation fit on two screens.
  */
 export const pageStyle = `
   .swagger-ui :is(.topbar, .servers-title, .servers, .response-col_links) { display: none }
   .swagger-ui .operation-filter-input::placeholder { color: transparent }
-  .swagger-ui .filter::before { content: 'Find operations by words of their path or name' }
+  .swagger-ui .filter::before { content: 'Filter operations by path or name' }
   .swagger-ui .response-controls:has(option:only-child) { display: none }
   .swagger-ui :is(.headers-wrapper thead, .parameter__deprecated:empty) { display: none }
   .swagger-ui :is(.parameter__type, .parameter__in) { display: inline-block; margin-inline-end: .5em; padding-block: 0 }
@@ -61,13 +64,13 @@ export const pageStyle = `
   .swagger-ui .responses-inner .highlight-code > * { max-height: 13rem }
 `;
 
-/** What newcomers need first, in this order. Then come the others. */
+/** The tags that newcomers need first, in order. The rest follow alphabetically. */
 const firstTags = [
   ...['Authentication', 'Users', 'Projects', 'Roles', 'Schemas', 'Configs', 'Changesets', 'Environments', 'Read'],
   ...['Cluster', 'Audit'],
 ];
 
-/** The document has its tags in alphabetical order, as linters want. */
+/** Swagger UI options. Tags are reordered here, because linters require the document to list them alphabetically. */
 export function pageOptions(): Readonly<Record<string, unknown>> {
   return {
     displayRequestDuration: true,
@@ -81,16 +84,16 @@ export function pageOptions(): Readonly<Record<string, unknown>> {
     tagsSorter: inBrowser(
       'a, b',
       `
-  const place = (tag) => (${JSON.stringify(firstTags)}.indexOf(tag) + 1 || Infinity);
-  return place(a) === place(b) ? a.localeCompare(b) : place(a) - place(b);`,
+  const rank = (tag) => (${JSON.stringify(firstTags)}.indexOf(tag) + 1 || Infinity);
+  return rank(a) === rank(b) ? a.localeCompare(b) : rank(a) - rank(b);`,
     ),
   };
 }
 
 /**
- * Adapts the document for the page. Swagger UI fills in the example of a parameter as its value: every list would be
- * filtered, and every change would fail because of an example If-Match. It also shows an example for each error, a
- * dozen per operation that all look alike, and a table for the headers of each.
+ * Adapts the document for Swagger UI, which pre-fills parameters with their examples: every list would be filtered, and
+ * every write would fail on the example If-Match. It would also render an example and a header table for each of the
+ * dozen near-identical errors per operation.
  */
 export function documentForPage(document: OpenAPIObject): OpenAPIObject {
   const copy = structuredClone(document);

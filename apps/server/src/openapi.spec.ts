@@ -11,7 +11,7 @@ const root = join(__dirname, '..', '..', '..');
 const committed = readFileSync(join(root, 'openapi', 'openapi.yaml'), 'utf8');
 
 async function generated(): Promise<OpenAPIObject> {
-  // With a secret of its own, so that none is made in the data directory.
+  // Provide a secret, so that none is generated in the data directory.
   const environment = parseEnvironment({ LOG_LEVEL: 'silent', JWT_SECRETS: `none:${'x'.repeat(32)}` });
   const app = await createApp({ environment, onFatal: () => undefined });
   return openApiDocument(app);
@@ -26,11 +26,11 @@ const operationsOf = (document: OpenAPIObject) =>
   );
 
 describe('the OpenAPI document', () => {
-  it('is committed as the code makes it (npm run openapi writes it)', async () => {
+  it('matches the committed file (regenerate it with npm run openapi)', async () => {
     expect(openApiYaml(await generated())).toBe(committed);
   });
 
-  it('documents success, errors and who may call for every operation under /v1', () => {
+  it('documents success, errors and authentication for every operation under /v1', () => {
     for (const { name, path, operation } of operationsOf(parse(committed) as OpenAPIObject)) {
       if (!path.startsWith('/v1/')) continue;
       const statuses = Object.keys(operation.responses);
@@ -47,7 +47,7 @@ describe('the OpenAPI document', () => {
     }
   });
 
-  it('offers the parameters of reads to reads only', () => {
+  it('documents consistency parameters on reads only', () => {
     for (const { name, operation } of operationsOf(parse(committed) as OpenAPIObject)) {
       const parameters = (operation.parameters ?? []).flatMap((parameter) =>
         'name' in parameter ? parameter.name : [],
@@ -60,7 +60,7 @@ describe('the OpenAPI document', () => {
     }
   });
 
-  it('names every problem code of the catalogue that a route can answer with', () => {
+  it('mentions every problem code that a route can return', () => {
     const beforeAnyRoute = [
       'malformed-request',
       'headers-too-large',
@@ -69,7 +69,7 @@ describe('the OpenAPI document', () => {
       'https-required',
       'client-certificate-required',
     ];
-    // The console's own routes are no part of the document.
+    // The console's own routes are not part of the document.
     const inConsole = ['sign-in-refused', 'account-not-linked', 'account-linked', 'provider-away'];
     const elsewhere = new Set<string>([...beforeAnyRoute, ...inConsole]);
     const missing = Object.keys(problems).filter((code) => !elsewhere.has(code) && !committed.includes(`\`${code}\``));

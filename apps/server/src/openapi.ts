@@ -8,48 +8,48 @@ import { everyTag } from './every-feature';
 import { addExampleBodies, operationsOf } from './openapi-examples';
 import { documentForPage, pageOptions, pageStyle } from './openapi-page';
 
-const description = `A configuration service: every change is checked against a JSON Schema, versioned, and on record.
+const description = `A configuration service in which every change is validated against a JSON Schema, versioned and audited.
 
-**First steps, on this page**
+**Try it on this page**
 
-1. Open \`POST /v1/auth/login\` below, put in the password and press *Execute*. The first start of the node made the user
+1. Open \`POST /v1/auth/login\` below, enter the password and press *Execute*. On first start, the node created the user
    \`admin@example.com\` and wrote the password to the file \`admin-password\` in its data directory (\`DATA_DIR\`, by default
-   \`./data\`). Copy the \`accessToken\` from the answer.
-2. Press **Authorize**, paste it under *bearer*, press *Authorize* and *Close*. It is good for 15 minutes.
-3. Create a project (\`POST /v1/projects\`) and a schema (\`POST /v1/schemas\`). With their ids, create a config
-   (\`POST /v1/projects/{projectId}/configs\`). Read it like a service with the \`apiKey\` of the project
+   \`./data\`). Copy the \`accessToken\` from the response.
+2. Press **Authorize**, paste it under *bearer*, then press *Authorize* and *Close*. It is valid for 15 minutes.
+3. Create a project (\`POST /v1/projects\`) and a schema (\`POST /v1/schemas\`). Use their IDs to create a config
+   (\`POST /v1/projects/{projectId}/configs\`). Read it as a service would, with the project's \`apiKey\`
    (\`GET /v1/read/{apiKey}/{key}\`).
 
-Every error is a problem of RFC 9457; its \`type\` leads to a page that says what to do ([all of them](/problems)).`;
+Errors are RFC 9457 problem documents whose \`type\` links to a page that says what to do ([full list](/problems)).`;
 
 const tags: Readonly<Record<string, string>> = {
   ...everyTag,
-  Read: 'The public read API for services: an API key is the credential.',
-  Audit: 'Every command that was applied, chained by hash.',
-  Operations: 'Probes, metrics and the catalogue of problems.',
+  Read: 'The read API for services, authenticated with an API key.',
+  Audit: 'The hash-chained audit log of every applied command.',
+  Operations: 'Health probes, metrics and the problem catalogue.',
 };
 
 /** Path parameters mean the same everywhere, so they are described once. */
 const pathParameters: Readonly<Record<string, { description: string; example: string | number }>> = {
   apiKey: { description: "A project's API key.", example: 'cfg_0123456789abcdefghijklmnopqrstuvwxyzABCDEFG' },
-  apiKeyOrKey: { description: 'With the header X-API-Key a config key, without it an API key.', example: 'app' },
-  changesetId: { description: 'Id of a changeset.', example: '3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2' },
-  code: { description: 'The `code` of a problem.', example: 'version-conflict' },
+  apiKeyOrKey: { description: 'A config key if the X-API-Key header is set, otherwise an API key.', example: 'app' },
+  changesetId: { description: 'The changeset ID.', example: '3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2' },
+  code: { description: "The problem's `code`.", example: 'version-conflict' },
   index: { description: 'The log index of a change.', example: 42 },
-  key: { description: 'The key of a config: letters, digits, dots, dashes and underscores.', example: 'app' },
-  name: { description: 'The name of a secret, in the form of a config key.', example: 'db-password' },
-  nodeId: { description: 'NODE_ID of a member.', example: 'node-2' },
-  projectId: { description: 'Id of a project.', example: 'a63db2fc-a0cd-45d7-83c0-4a13991cab88' },
-  requestId: { description: 'Id of a request for a change.', example: '3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2' },
-  tokenId: { description: 'Id of a token.', example: 'b7f6c1de-3c0b-4f0a-9f57-2f2d6f1c9e10' },
-  webhookId: { description: 'Id of a webhook.', example: 'b7f6c1de-3c0b-4f0a-9f57-2f2d6f1c9e10' },
+  key: { description: 'The config key: letters, digits, dots, dashes and underscores.', example: 'app' },
+  name: { description: "The secret's name, in the same format as a config key.", example: 'db-password' },
+  nodeId: { description: "The node's NODE_ID.", example: 'node-2' },
+  projectId: { description: 'The project ID.', example: 'a63db2fc-a0cd-45d7-83c0-4a13991cab88' },
+  requestId: { description: 'The change request ID.', example: '3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2' },
+  tokenId: { description: 'The API token ID.', example: 'b7f6c1de-3c0b-4f0a-9f57-2f2d6f1c9e10' },
+  webhookId: { description: 'The webhook ID.', example: 'b7f6c1de-3c0b-4f0a-9f57-2f2d6f1c9e10' },
   deliveryId: {
-    description: 'Id of a delivery: the header `webhook-id`.',
+    description: 'The delivery ID, as sent in the `webhook-id` header.',
     example: '0d7c7c0f-1a22-4a6c-9d55-7f8a1f0e8a52-3416801935882-b7f6c1de-3c0b-4f0a-9f57-2f2d6f1c9e10',
   },
-  schemaId: { description: 'Id of a schema.', example: 'd797546d-bd75-40f5-99bc-cff2e3fde7ee' },
-  userId: { description: 'Id of a user.', example: '45bd13d1-fafc-4307-a6e7-b8841f0b57fd' },
-  version: { description: 'A version, from 1.', example: 1 },
+  schemaId: { description: 'The schema ID.', example: 'd797546d-bd75-40f5-99bc-cff2e3fde7ee' },
+  userId: { description: 'The user ID.', example: '45bd13d1-fafc-4307-a6e7-b8841f0b57fd' },
+  version: { description: 'The version number, starting at 1.', example: 1 },
 };
 
 function describeParameters(document: OpenAPIObject): void {
@@ -66,7 +66,7 @@ function describeParameters(document: OpenAPIObject): void {
   }
 }
 
-/** Client generators take a plain `integer` for 32 bits, which is too small for a log index. */
+/** Marks log indexes as int64, because client generators map a plain `integer` to 32 bits. */
 function widenIndexes(part: object, name = ''): void {
   if ('type' in part && part.type === 'integer' && /index$/i.test(name)) Object.assign(part, { format: 'int64' });
   const nameInside = 'name' in part ? String(part.name) : name;
@@ -74,7 +74,7 @@ function widenIndexes(part: object, name = ''): void {
     if (typeof inside === 'object' && inside !== null) widenIndexes(inside, member === 'schema' ? nameInside : member);
 }
 
-/** The document is made from the code; `openapi/openapi.yaml` is its committed copy. */
+/** Generates the document from the code. `openapi/openapi.yaml` is the committed copy. */
 export function openApiDocument(app: NestExpressApplication): OpenAPIObject {
   const builder = new DocumentBuilder()
     .setTitle('Config Guardian')
@@ -86,7 +86,7 @@ export function openApiDocument(app: NestExpressApplication): OpenAPIObject {
       type: 'http',
       scheme: 'bearer',
       bearerFormat: 'JWT',
-      description: 'The accessToken of POST /v1/auth/login, or a token for programs (cgt_...).',
+      description: 'The accessToken from POST /v1/auth/login, or an API token (cgt_...).',
     })
     .addApiKey(
       { type: 'apiKey', in: 'header', name: 'X-API-Key', description: "A project's API key, for the read API." },
@@ -104,15 +104,16 @@ export const openApiYaml = (document: OpenAPIObject): string =>
   stringify(document, { lineWidth: 0, aliasDuplicateObjects: false });
 
 /**
- * Serves Swagger UI at /docs, and the document at /openapi.json and /openapi.yaml. / leads browsers to the console and
- * others to /docs.
+ * Serves Swagger UI at /docs and the document at /openapi.json and /openapi.yaml. The root path redirects browsers to
+ * the console and other clients to /docs.
  */
 export function serveOpenApi(app: NestExpressApplication): void {
   let document: OpenAPIObject | undefined;
   const lazily = (): OpenAPIObject => (document ??= openApiDocument(app));
   const isForUi = (path: string): boolean => path.endsWith('/swagger-ui-init.js');
   const http = app.getHttpAdapter().getInstance() as Express;
-  // The page names its files by `./docs/...`, which a proxy may have below any path.
+  // Redirect /docs/ to /docs: the page loads its assets from the relative path `./docs/...`, so that it works under a
+  // proxy's subpath.
   http.get('/docs', (request, response, next) => (request.path.endsWith('/') ? response.redirect('../docs') : next()));
   SwaggerModule.setup('docs', app, lazily, {
     jsonDocumentUrl: 'openapi.json',

@@ -1,4 +1,4 @@
-// Runbooks call this file: the same as `config-guardian recover`.
+// Entry point for runbooks; equivalent to `config-guardian recover`.
 import './common/no-debugger';
 import { recoverCommand, run } from './operator/program';
 

@@ -1,4 +1,4 @@
-// Runbooks call this file: the same as `config-guardian reset-password`.
+// Entry point for runbooks; equivalent to `config-guardian reset-password`.
 import './common/no-debugger';
 import { resetPassword } from './operator/reset-password';
 

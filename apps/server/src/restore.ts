@@ -1,4 +1,4 @@
-// Runbooks call this file: the same as `config-guardian restore`.
+// Entry point for runbooks; equivalent to `config-guardian restore`.
 import './common/no-debugger';
 import { restoreCommand, run } from './operator/program';
 

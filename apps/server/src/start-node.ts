@@ -25,7 +25,7 @@ import { LoginHint } from './users/login-hint';
 
 const notHere: ReadonlySet<string> = new Set(['EADDRNOTAVAIL', 'EAFNOSUPPORT', 'EAI_AGAIN', 'EINVAL', 'ENOTFOUND']);
 
-/** Starts the node, listens, and stops it in order when told to. */
+/** Starts the node and its HTTP server, and arranges a graceful shutdown on a stop signal. */
 export async function startNode(environment: Environment, signals: StopSignals): Promise<void> {
   requireTimelyCertificate(environment);
   await requireFreeAddress(environment);
@@ -37,16 +37,16 @@ export async function startNode(environment: Environment, signals: StopSignals):
   const requests = OpenRequests.of(server);
   signals.answerWith((signal) => stopNode(app, requests, signal));
   limitWaiting(server, environment.keepAliveMs);
-  // Read workers limit their connections themselves.
+  // Read workers enforce their own connection limits.
   if (environment.readWorkers === 0) boundConnections(server, boundsOf(environment));
   let port = environment.port;
   try {
     if (!signals.stopping) await app.init();
     if (!signals.stopping) port = await listen(app, environment);
-    // The node answers already during its start, and says what it is waiting for.
+    // The node already responds during startup, to report what it is waiting for.
     await app.get(ConsensusNode).started;
   } catch (error) {
-    // An error during a start that is being stopped is a consequence of the stop.
+    // If the node is being stopped, a startup error is just a consequence of that.
     if (!signals.stopping) throw error;
   }
   if (signals.stopping) return;
@@ -56,7 +56,7 @@ export async function startNode(environment: Environment, signals: StopSignals):
   if (!signals.stopping) announce(environment, port, login, isNew);
 }
 
-/** Checks the port before the database is started, so that a mistake is reported at once and nothing was changed. */
+/** Checks the port before starting the database, so that a mistake is reported immediately and changes nothing. */
 async function requireFreeAddress({ port, host, dataDir }: Environment): Promise<void> {
   const probe = createServer();
   try {
@@ -68,7 +68,7 @@ async function requireFreeAddress({ port, host, dataDir }: Environment): Promise
   await new Promise((resolve) => probe.close(resolve));
 }
 
-/** Explains a second start of the same node, instead of reporting that the port is in use. */
+/** Reports that this node is already running, which is more helpful than "port in use". */
 async function refuseSecondStart(dataDir: string): Promise<void> {
   if (!holdsNode(dataDir)) return;
   try {
@@ -77,11 +77,11 @@ async function refuseSecondStart(dataDir: string): Promise<void> {
   } catch (error) {
     if (!(error instanceof DirectoryInUse)) throw error;
     const where = error.pid === undefined ? '' : ` (process ${error.pid})`;
-    throw new Error(`this node already runs${where}, with its data in ${resolve(dataDir)}.`, { cause: error });
+    throw new Error(`this node is already running${where}, with its data in ${resolve(dataDir)}.`, { cause: error });
   }
 }
 
-/** Resolves with the port, which the system chooses if 0 was given. */
+/** Returns the port, which the system chooses if PORT is 0. */
 async function listen(app: NestExpressApplication, { port, host, readWorkers }: Environment): Promise<number> {
   const server: Server = app.getHttpServer();
   try {
@@ -98,15 +98,15 @@ function unusableAddress(error: unknown, port: number, host: string): unknown {
   const { code = '' } = error as NodeJS.ErrnoException;
   const wrongPort = (takes: string) => new WrongSetting('PORT', JSON.stringify(String(port)), takes);
   if (code === 'EADDRINUSE') {
-    const byDefault = String(port) === settings.port.fallback ? `${port} is the default, ` : '';
+    const byDefault = String(port) === settings.port.fallback ? `${port} is the default; ` : '';
     const other = port === 9000 ? 9001 : 9000;
-    return wrongPort(`a port of ${host} that nobody listens on: ${byDefault}PORT=${other} takes another one`);
+    return wrongPort(`a free port on ${host} (${byDefault}try PORT=${other})`);
   }
-  if (code === 'EACCES') return wrongPort('a port that this user may listen on');
+  if (code === 'EACCES') return wrongPort('a port that this user is allowed to listen on');
   return notHere.has(code) ? new WrongSetting('HOST', JSON.stringify(host), 'an address of this machine') : error;
 }
 
-/** Printed before the start goes on, so that a start that fails later cannot swallow the only notice. */
+/** Printed before startup continues, so that a later failure cannot swallow the only notice. */
 function announceKey(path: string): void {
   const advice = 'Back up this file: backups do not contain it, and their secrets cannot be decrypted without it.';
   say(process.stdout, `Created the encryption key for secrets in ${path}\n${advice}\n`);
@@ -123,9 +123,12 @@ function announce(environment: Environment, port: number, login: string, isNew: 
   );
 }
 
-/** The disk or the state can no longer be trusted. Nothing is flushed: recovery starts from what is known to be durable. */
+/**
+ * The disk or the state can no longer be trusted, so exit without flushing. Recovery starts from what is known to be
+ * durable.
+ */
 function exitAtOnce(error: Error): void {
-  // The message says what to do; the stack would not help.
+  // For a log mismatch, the message says what to do and the stack would not help.
   endAtOnce(error instanceof LogMismatch ? error.message : (error.stack ?? error.message));
 }
 

@@ -9,16 +9,20 @@ import { handOverLeadership } from './consensus/hand-over';
 import { ReadWorkers } from './read/workers/read-workers';
 import { Watchers } from './read/watch/watchers';
 
-/** A hand-over takes a few round trips. If it takes longer, nobody can take over. */
+/** A leadership transfer takes a few round trips. If it takes longer, no other node is able to take over. */
 const handOverMs = 1_500;
-/** The time for running requests. Persister and database have limits of their own; together they stay below ten seconds. */
+/**
+ * The grace period for in-flight requests. The persister and the database have their own timeouts; the total stays
+ * under ten seconds.
+ */
 const requestsMs = 3_000;
 const lastAnswersMs = 200;
 const atMostMs = 9_000;
 
 /**
- * Hands leadership over, stops accepting, answers the requests under way, then closes log and database, and ends the
- * process in less than 10 s, whatever hangs: with 0 when each part closed or said what it leaves to recovery, otherwise with 1.
+ * Shuts down gracefully: transfers leadership, stops accepting connections, finishes in-flight requests, then closes
+ * the log and the database. Exits within 10 s even if something hangs: with 0 if every component closed or safely
+ * deferred to recovery, otherwise with 1.
  */
 export async function stopNode(
   app: NestExpressApplication,
@@ -28,11 +32,11 @@ export async function stopNode(
   const logger = new Logger('Shutdown');
   const began = performance.now();
   const late = setTimeout(() => {
-    logger.error(`the node did not close within ${atMostMs} ms and ends as it is: recovery starts from its log`);
+    logger.error(`shutdown did not finish within ${atMostMs} ms; exiting, the next start will recover from the log`);
     process.exit(1);
   }, atMostMs);
   late.unref();
-  logger.log(`${signal}: the node stops, ${requests.size} requests are under way`);
+  logger.log(`received ${signal}; shutting down with ${requests.size} requests in flight`);
   try {
     await handOver(app.get(ConsensusNode, { strict: false }), logger);
     // Watchers would otherwise keep the server open for a long time.
@@ -41,31 +45,31 @@ export async function stopNode(
     await endRequests(app.getHttpServer(), requests, logger);
     await app.close();
   } catch (error) {
-    logger.error(`the node did not close in order: ${String(error)}`);
+    logger.error(`shutdown failed: ${String(error)}`);
     await logIsWritten();
     process.exit(1);
   }
-  logger.log(`the node has stopped after ${Math.round(performance.now() - began)} ms`);
+  logger.log(`shutdown completed in ${Math.round(performance.now() - began)} ms`);
   await logIsWritten();
   process.exit(0);
 }
 
-/** Runs while this node still answers, so that refused clients find a cluster with a leader. */
+/** Runs while this node is still serving, so that clients who are turned away find a cluster with a leader. */
 async function handOver(node: ConsensusNode, logger: Logger): Promise<void> {
   if (!node.isStarted) return;
   const { role, voters } = node.log.status();
   if (role !== 'leader' || voters.length < 2) return;
   if (await handOverLeadership(node.log, { to: null, timeoutMs: handOverMs }, logger))
-    logger.log(`leadership is handed over to ${node.log.status().leaderId}`);
+    logger.log(`transferred leadership to ${node.log.status().leaderId}`);
 }
 
-/** Workers end first, because the requests that they passed on are answered over connections that end next. */
+/** Stop the workers first: the requests that they forwarded are answered over connections that are closed next. */
 async function endWorkers(workers: ReadWorkers, requests: OpenRequests, logger: Logger): Promise<void> {
   if (workers.living === 0) return workers.kill();
   const ended = workers.stop();
   await Promise.race([ended, wait(requestsMs, undefined, { ref: false })]);
   if (workers.living > 0) {
-    logger.warn(`${requests.size} requests did not end within ${requestsMs} ms: they are told that the node stops`);
+    logger.warn(`${requests.size} requests did not finish within ${requestsMs} ms; failing them`);
     requests.answerTheRest();
     await Promise.race([ended, wait(2 * lastAnswersMs, undefined, { ref: false })]);
   }
@@ -78,10 +82,10 @@ async function endRequests(server: Server, requests: OpenRequests, logger: Logge
   server.closeIdleConnections();
   await Promise.race([requests.waitUntilEmpty(), wait(requestsMs, undefined, { ref: false })]);
   if (requests.size > 0) {
-    logger.warn(`${requests.size} requests did not end within ${requestsMs} ms: they are told that the node stops`);
+    logger.warn(`${requests.size} requests did not finish within ${requestsMs} ms; failing them`);
     requests.answerTheRest();
   }
-  // Waits for the last responses, then closes idle connections.
+  // Wait for the last responses, then close the remaining connections.
   await Promise.race([closed, wait(lastAnswersMs, undefined, { ref: false })]);
   server.closeAllConnections();
 }

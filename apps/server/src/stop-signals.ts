@@ -2,15 +2,15 @@ import { say } from './common/say';
 
 type Stop = (signal: NodeJS.Signals) => Promise<never>;
 
-/** By default they would end the process at once, or open Node's inspector to everybody on the machine. */
+/** By default, these would kill the process or open Node's inspector to every local user. */
 const meaningless = ['SIGHUP', 'SIGUSR1', 'SIGUSR2'] as const;
 
 /**
- * Listens to SIGTERM and SIGINT from the start of the process to its end. As the first process of a container, a node
- * without a listener would not receive them at all, and a signal between two listeners would be lost.
+ * Handles SIGTERM and SIGINT for the whole life of the process. As PID 1 in a container, a process without a listener
+ * would not receive them at all, and a signal that arrived while swapping listeners would be lost.
  */
 export class StopSignals {
-  /** Before the start there is nothing to close. */
+  /** Before startup there is nothing to close. */
   #stop: Stop = () => process.exit(0);
   #stopping: Promise<never> | undefined;
 
@@ -19,7 +19,7 @@ export class StopSignals {
     for (const signal of meaningless) process.on(signal, () => this.#onSignal(signal));
   }
 
-  /** Set once the process has been told to stop; the second signal changes nothing. */
+  /** Set once the process has been asked to stop. Further signals have no effect. */
   get stopping(): Promise<never> | undefined {
     return this.#stopping;
   }
@@ -35,7 +35,7 @@ export class StopSignals {
   #onSignal(signal: NodeJS.Signals): void {
     // The terminal was closed.
     if (signal === 'SIGHUP' && process.stdout.isTTY) return this.#begin(signal);
-    const msg = `${signal} means nothing to the node: certificates are read again when their files change, SIGTERM stops it`;
+    const msg = `ignoring ${signal}: certificates are reloaded automatically when their files change; use SIGTERM to stop the node`;
     say(process.stdout, `${JSON.stringify({ level: 40, time: Date.now(), msg })}\n`);
   }
 }

@@ -3,9 +3,9 @@ import { parseEnvironment } from './common/settings/env';
 import { createApp } from './create-app';
 import { openApiDocument, openApiYaml } from './openapi';
 
-/** `npm run openapi`: writes openapi/openapi.yaml from the code. Nothing is started for it. */
+/** `npm run openapi`: generates openapi/openapi.yaml from the code, without starting a node. */
 async function main(): Promise<void> {
-  // With an explicit secret, so that none is created in the data directory.
+  // Provide a secret, so that none is generated in the data directory.
   const environment = parseEnvironment({ LOG_LEVEL: 'silent', JWT_SECRETS: `none:${'x'.repeat(32)}` });
   const app = await createApp({
     environment,

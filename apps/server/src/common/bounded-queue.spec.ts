@@ -1,11 +1,11 @@
 import { Deadline } from './deadline';
 import { BoundedQueue } from './bounded-queue';
 
-const detail = 'Too many of them.';
+const detail = 'Too many tasks are queued.';
 const plenty = () => Deadline.after(60_000);
 const turnsOfTheLoop = () => new Promise((resolve) => setImmediate(resolve));
 
-/** Tasks that end when they are told to. */
+/** Runs tasks that finish only when the test ends them. */
 function controlled(queue: BoundedQueue) {
   const begun: string[] = [];
   const ends = new Map<string, () => void>();
@@ -17,8 +17,8 @@ function controlled(queue: BoundedQueue) {
   return { begun, run, end: (name: string) => ends.get(name)?.() };
 }
 
-describe('a bounded queue', () => {
-  it('runs no more than its bound together, the others in order of arrival', async () => {
+describe('BoundedQueue', () => {
+  it('limits concurrency and starts waiting tasks in order of arrival', async () => {
     const { begun, run, end } = controlled(new BoundedQueue({ running: 2, waiting: 5, detail }));
     const all = ['a', 'b', 'c', 'd'].map((name) => run(name));
     await turnsOfTheLoop();
@@ -32,7 +32,7 @@ describe('a bounded queue', () => {
     await expect(Promise.all(all)).resolves.toEqual(['a', 'b', 'c', 'd']);
   });
 
-  it('refuses at once what finds the queue full', async () => {
+  it('rejects a task immediately when the queue is full', async () => {
     const { run, end } = controlled(new BoundedQueue({ running: 1, waiting: 1, detail }));
     const running = run('a');
     const waiting = run('b');
@@ -44,7 +44,7 @@ describe('a bounded queue', () => {
     await expect(waiting).resolves.toBe('b');
   });
 
-  it('gives the turn of one that waited too long to the next', async () => {
+  it('skips a task whose deadline passed while it was waiting', async () => {
     const { begun, run, end } = controlled(new BoundedQueue({ running: 1, waiting: 5, detail }));
     const running = run('a');
     const late = run('late', Deadline.after(1));
@@ -58,7 +58,7 @@ describe('a bounded queue', () => {
     await patient;
   });
 
-  it('takes the turn back from a task that fails', async () => {
+  it('releases the slot of a task that fails', async () => {
     const queue = new BoundedQueue({ running: 1, waiting: 0, detail });
     await expect(queue.run(() => Promise.reject(new Error('no')), plenty())).rejects.toThrow('no');
     await expect(queue.run(() => Promise.resolve('yes'), plenty())).resolves.toBe('yes');

@@ -3,15 +3,15 @@ import { reject } from './problems/rejected';
 import { beforeDeadline } from './deadline';
 
 export interface QueueBounds {
-  /** How many tasks run at the same time. */
+  /** Maximum number of concurrent tasks. */
   readonly running: number;
-  /** How many more may wait for their turn. */
+  /** Maximum number of queued tasks. */
   readonly waiting: number;
-  /** The message for refused callers. */
+  /** The error detail for rejected tasks. */
   readonly detail: string;
 }
 
-/** Runs costly tasks a few at a time, in order of arrival; refuses those that would wait too long. */
+/** Runs expensive tasks in FIFO order with limited concurrency, and rejects those that would wait too long. */
 export class BoundedQueue {
   readonly #waiting = new Set<() => void>();
   #running = 0;
@@ -37,13 +37,13 @@ export class BoundedQueue {
     const turn = new Promise<void>((resolve) => (startTask = resolve));
     this.#waiting.add(startTask);
     await beforeDeadline(deadline, turn, () => {
-      // Removed from the queue, so it can no longer get a turn.
+      // Dequeue the task so that it never starts.
       this.#waiting.delete(startTask);
       return this.#refuse();
     });
   }
 
-  /** The next task takes over the turn, so `#running` stays the same. */
+  /** The next task inherits the slot, so `#running` stays the same. */
   #release(): void {
     const [next] = this.#waiting;
     if (!next) {

@@ -1,15 +1,17 @@
 import { reject } from './problems/rejected';
 
-/** How a token for programs restricts the rights of its user. */
+/** How an API token restricts its user's permissions. */
 export interface TokenLimits {
   readonly tokenId: string;
-  /** The only projects that the token allows, as of now; null for all projects of the user. */
+  /** The projects that the token currently allows; null for all of the user's projects. */
   readonly projectIds: ReadonlySet<string> | null;
-  /** The highest role that the token allows anywhere; null for no restriction. */
+  /** The highest role that the token allows in any project; null for no restriction. */
   readonly role: string | null;
 }
 
-/** The caller: a user, or a program with a token of that user. A program may do what both user and token allow. */
+/**
+ * A user, or automation using that user's API token. With a token, both the user and the token must allow an operation.
+ */
 export interface Caller {
   readonly actorId: string | null;
   readonly token?: TokenLimits;
@@ -19,5 +21,5 @@ export interface Caller {
 export const isNarrowed = ({ token }: Caller): boolean =>
   token !== undefined && (token.projectIds !== null || token.role !== null);
 
-/** For operations that need a login. */
+/** Rejects an API token for an operation that requires a session. */
 export const refuseProgram = (): never => reject('forbidden', 'A token for programs is not enough for this: log in.');

@@ -3,7 +3,7 @@ import { closeSync, existsSync, mkdirSync, openSync, unlinkSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path';
 import { WrongSetting } from './settings/setting';
 
-/** Creates the directory if it is missing, and checks that it is writable, before anything is started. */
+/** Creates the data directory if it is missing and checks that it is writable. Runs before anything else starts. */
 export function prepareDataDirectory(path: string): void {
   const directory = resolve(path);
   try {
@@ -16,14 +16,14 @@ export function prepareDataDirectory(path: string): void {
     throw new WrongSetting(
       'DATA_DIR',
       `${JSON.stringify(path)} (${reason})`,
-      'a directory that this user can make and write to',
+      'a directory that this user can create and write to',
     );
   }
 }
 
 /**
- * Creates one level at a time: the recursive mkdir of Node 20 never returns below a directory that refuses entries,
- * such as /proc.
+ * Creates one level at a time, because Node 20's recursive mkdir hangs under a directory that rejects new entries, such
+ * as /proc.
  */
 function makeDirectory(directory: string): void {
   if (existsSync(directory)) return;

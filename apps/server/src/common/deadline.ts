@@ -1,4 +1,4 @@
-/** The time left for a request. After it, no new work may begin for the request. */
+/** A request's deadline. No new work may start for the request once it has passed. */
 export class Deadline {
   #proposed = false;
 
@@ -16,7 +16,7 @@ export class Deadline {
     return performance.now() >= this.endsAt;
   }
 
-  /** From here on the log decides the outcome, so after the deadline it is unknown. */
+  /** Once a command is proposed it may still commit, so its outcome is unknown if the deadline passes. */
   markProposed(): void {
     this.#proposed = true;
   }
@@ -27,8 +27,8 @@ export class Deadline {
 }
 
 /**
- * Returns the promise's outcome, or throws the error of `late` at the deadline. Does not cancel the work behind the
- * promise.
+ * Settles like `promise`, or rejects with the error that `onTimeout` throws at the deadline. Does not cancel the
+ * underlying work.
  */
 export function beforeDeadline<T>(deadline: Deadline, promise: Promise<T>, late: () => never): Promise<T> {
   // Called several times per request: this creates one promise and one timer, while `Promise.race` would create five

@@ -2,18 +2,18 @@ import fc from 'fast-check';
 import type { Slot } from './dense-set';
 import { DenseSet } from './dense-set';
 
-describe('a set', () => {
-  it('holds who came and has not left, whatever the order', () => {
-    const steps = fc.array(fc.oneof(fc.constant('come' as const), fc.nat(100)), { maxLength: 200 });
+describe('DenseSet', () => {
+  it('behaves like a Set for any sequence of adds and removes', () => {
+    const steps = fc.array(fc.oneof(fc.constant('add' as const), fc.nat(100)), { maxLength: 200 });
     fc.assert(
       fc.property(steps, (all) => {
         const [set, model, places] = [new DenseSet<number>(), new Set<number>(), [] as Slot<number>[]];
         for (const step of all) {
-          if (step === 'come') {
+          if (step === 'add') {
             model.add(places.length);
             places.push(set.add(places.length));
           } else if (places.length > 0) {
-            // Some leave twice.
+            // Some slots are removed twice.
             const place = places[step % places.length] as Slot<number>;
             set.remove(place);
             model.delete(place.of);

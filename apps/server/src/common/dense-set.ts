@@ -1,13 +1,13 @@
-/** The position of an item, which changes when another one is removed. */
+/** An item and its index, which can change when another item is removed. */
 export interface Slot<T> {
   readonly of: T;
   at: number;
 }
 
 /**
- * An unordered set for items that come and go with every request. A `Set` of V8 would leak them until the next full
- * garbage collection: it moves to a new table every few changes, and each old table keeps the next one alive. Here the
- * last item fills the gap of a removed one.
+ * An unordered set for items that are added and removed with every request. V8's `Set` would retain them until the next
+ * full garbage collection: it allocates a new table every few changes, and each old table keeps the next one alive.
+ * This set removes an item by moving the last one into its slot.
  */
 export class DenseSet<T> {
   readonly #slots: Slot<T>[] = [];
@@ -22,7 +22,7 @@ export class DenseSet<T> {
     return slot;
   }
 
-  /** Does nothing when it was removed before. */
+  /** Does nothing if the slot was already removed. */
   remove(slot: Slot<T>): void {
     if (this.#slots[slot.at] !== slot) return;
     const last = this.#slots.pop();
@@ -31,7 +31,7 @@ export class DenseSet<T> {
     last.at = slot.at;
   }
 
-  /** A copy: items may be removed while one walks over it. */
+  /** Returns a copy, so items can be removed during iteration. */
   all(): readonly T[] {
     return this.#slots.map(({ of }) => of);
   }

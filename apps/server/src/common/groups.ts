@@ -1,10 +1,10 @@
 export interface GroupLimits {
   readonly items: number;
-  /** An item that is larger makes a group of its own. */
+  /** Maximum total size. A larger item gets a batch to itself. */
   readonly size: number;
 }
 
-/** Divides a list, so that only a part of what belongs to its items has to be in memory. */
+/** Splits a list into batches, so that only one batch's data has to be in memory at a time. */
 export function* inGroups<Item>(
   items: Iterable<Item>,
   { items: most, size: largest }: GroupLimits,

@@ -6,15 +6,16 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 
 /**
- * The folder of the socket for requests from the same machine: one text each way. Access to this folder is the
- * permission, because the mode of a socket can only be set after it already accepts connections.
+ * The directory of the Unix socket for local operator requests, which carries one string in each direction. The
+ * directory's mode controls access, because a socket's own mode can only be set after it is already accepting
+ * connections.
  */
 const folderOf = (dataDir: string): string => join(dataDir, 'operator');
 
-/** Whether a node has answered there since the directory was made. */
+/** Whether a node has ever listened on the local socket in this data directory. */
 export const hasAnswered = (dataDir: string): boolean => existsSync(folderOf(dataDir));
 
-/** Answers connections until the returned function is called. */
+/** Serves the local socket until the returned function is called. */
 export async function answerLocally(
   dataDir: string,
   answer: (request: string) => Promise<string>,
@@ -37,7 +38,7 @@ export async function answerLocally(
   }
 }
 
-/** Rejects with ENOENT or ECONNREFUSED when no node answers there, with EACCES when this account may not ask. */
+/** Rejects with ENOENT or ECONNREFUSED if no node is listening, and with EACCES if this user lacks permission. */
 export async function askLocally(dataDir: string, request: string): Promise<string> {
   const { path, close } = shortPath(folderOf(dataDir));
   try {
@@ -50,17 +51,14 @@ export async function askLocally(dataDir: string, request: string): Promise<stri
   }
 }
 
-/**
- * The address of a socket may have about a hundred bytes. The path through the open folder is short, however long the
- * real one is.
- */
+/** Socket paths are limited to about 100 bytes. Going through the directory's file descriptor keeps the path short. */
 function shortPath(folder: string): { readonly path: string; close(): void } {
   const opened = openSync(folder, 'r');
   const short = `/proc/self/fd/${opened}`;
   return { path: join(existsSync(short) ? short : folder, 'socket'), close: () => closeSync(opened) };
 }
 
-/** A killed node leaves its socket behind. If it answers, the node is alive. */
+/** A killed node leaves its socket behind. If the socket accepts a connection, its node is still running. */
 async function removeAbandoned(path: string): Promise<void> {
   const connection = connect(path);
   try {
@@ -70,16 +68,16 @@ async function removeAbandoned(path: string): Promise<void> {
   } finally {
     connection.destroy();
   }
-  throw new Error('another node answers there');
+  throw new Error('another node is listening on this socket');
 }
 
 async function converse(connection: Socket, answer: (request: string) => Promise<string>): Promise<void> {
   try {
-    // By default a stream is destroyed after reading to its end, before the response could be sent.
+    // By default a stream is destroyed once it is fully read, before the response could be sent.
     const request = await text(connection.iterator({ destroyOnReturn: false }));
     connection.end(await answer(request));
   } catch {
-    // The caller has gone.
+    // The client disconnected.
     connection.destroy();
   }
 }

@@ -3,14 +3,13 @@ import { destination } from 'pino';
 import { say } from './say';
 
 /**
- * One write per line would take a twentieth of a busy node's time, so lines are collected. The rest is written when the
- * process ends.
+ * Lines are buffered, because one write per line would cost 5% of a busy node's time. The buffer is flushed on exit.
  */
 const gathered = { fd: 1, sync: false, minLength: 8_192, periodicFlush: 100 } as const;
-/** If the reader of the log hangs, this much is buffered, and the end of the process waits this long; more is lost. */
+/** If the log reader stalls, this much is buffered and exit waits this long. Further lines are dropped. */
 const mostKeptBytes = 16 * 1024 ** 2;
 const patienceMs = 1_000;
-/** The shortest time between two warnings that lines cannot be written. */
+/** The minimum interval between warnings that the log cannot be written. */
 const toldEveryMs = 60_000;
 
 type Lines = ReturnType<typeof destination>;
@@ -18,13 +17,13 @@ type Lines = ReturnType<typeof destination>;
 let lines: Lines | undefined;
 
 /**
- * The node's lines on standard output. If they cannot be written, because the disk is full or the reader has gone, the
- * node continues and can be stopped: lines are kept for a while, then lost, and written again as soon as possible.
+ * Creates the log destination on stdout. If writes fail because the disk is full or the reader is gone, the node keeps
+ * running and can still be stopped: lines are buffered up to a limit, then dropped, and output resumes as soon as
+ * possible.
  */
 export function logLines(): Lines {
   let hangsSince: number | undefined;
-  // A running process retries in later turns of its event loop. One that ends has no later turns, and would try for
-  // ever.
+  // A running process retries in later event loop iterations. An exiting process has none and would retry forever.
   const retryEAGAIN = (): boolean => {
     if (hangsSince === undefined) {
       hangsSince = performance.now();
@@ -39,7 +38,7 @@ export function logLines(): Lines {
   return (lines = out);
 }
 
-/** Resolves when all lines are written, or when that takes too long. */
+/** Resolves when the log is flushed, or after a timeout. */
 export function logIsWritten(): Promise<void> {
   return new Promise((resolve) => {
     const timer = setTimeout(resolve, patienceMs);
@@ -54,14 +53,14 @@ function tellOfIt(): (error: Error) => void {
   return ({ message: err }) => {
     if (performance.now() - toldAt < toldEveryMs) return;
     toldAt = performance.now();
-    const line = { level: 50, time: Date.now(), msg: 'the log cannot be written, its lines are lost', err };
+    const line = { level: 50, time: Date.now(), msg: 'cannot write to the log; dropping lines', err };
     say(process.stderr, `${JSON.stringify(line)}\n`);
   };
 }
 
 /**
- * The library repeats a failed synchronous write, and asks first only if the reader is busy. With a full disk or
- * without a reader it would keep the process from ending.
+ * The library retries a failed synchronous write forever, and consults `retryEAGAIN` only for EAGAIN. Report every
+ * error as EAGAIN, so that a full disk or a closed pipe cannot block exit.
  */
 function withPatience(flush: () => void): void {
   const { writeSync } = fs;
@@ -69,14 +68,14 @@ function withPatience(flush: () => void): void {
     try {
       return writeSync(...args);
     } catch (error) {
-      throw Object.assign(new Error('the log cannot be written', { cause: error }), { code: 'EAGAIN' });
+      throw Object.assign(new Error('cannot write to the log', { cause: error }), { code: 'EAGAIN' });
     }
   };
   Object.assign(fs, { writeSync: failing });
   try {
     flush();
   } catch {
-    // Nobody takes what is left.
+    // The remaining lines cannot be written.
   } finally {
     Object.assign(fs, { writeSync });
   }

@@ -11,7 +11,7 @@ function lineOf(...logged: readonly [object, string]): Record<string, unknown> {
   return JSON.parse(text) as Record<string, unknown>;
 }
 
-/** As ioredis gives it. */
+/** An error shaped like those of ioredis. */
 const refusedByRedis = () =>
   Object.assign(new Error('OOM command not allowed'), { command: { name: 'evalsha', args: ['1', marked] } });
 
@@ -20,19 +20,19 @@ function refusedByPostgres(): Error {
   return Object.assign(error, { code: '23514', detail: `Failing row contains (${marked}).`, where: marked });
 }
 
-describe('the log', () => {
+describe('log redaction', () => {
   it.each([
     ['Redis', refusedByRedis, 'OOM command not allowed'],
     ['PostgreSQL', refusedByPostgres, 'violates a constraint'],
     ['a query', () => new QueryFailedError('SELECT $1', [marked], refusedByPostgres()), 'violates a constraint'],
-    ['all of several', () => new AggregateError([refusedByRedis(), refusedByPostgres()], 'all failed'), 'all failed'],
-  ])('says why %s failed, and nothing of what was sent', (_, failed, why) => {
+    ['a batch of calls', () => new AggregateError([refusedByRedis(), refusedByPostgres()], 'all failed'), 'all failed'],
+  ])('logs why %s failed, but not the data that was sent', (_, failed, why) => {
     const line = lineOf({ err: failed(), reqId: 'r1' }, 'it failed');
     expect(line).toMatchObject({ err: { message: why, stack: expect.stringContaining(__filename) }, reqId: 'r1' });
     expect(JSON.stringify(line)).not.toContain(marked);
   });
 
-  it('shows no secret that is logged by its name', () => {
+  it('redacts fields with sensitive names', () => {
     const secrets = Object.fromEntries(redacted.filter((name) => !name.includes('.')).map((name) => [name, marked]));
     const line = lineOf({ ...secrets, actorId: 'ada' }, 'a line');
     expect(line).toMatchObject({ apiKey: '***', password: '***', headers: '***', actorId: 'ada' });

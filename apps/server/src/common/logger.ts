@@ -7,12 +7,12 @@ import { Injectable } from '@nestjs/common';
 
 const asItIs = (value: unknown): unknown => value;
 
-/** Members of errors that contain what was sent: contents, password hashes, addresses. */
+/** Error fields that echo the data that was sent, such as contents, password hashes and email addresses. */
 const sent = ['command.args', 'parameters', 'driverError', 'detail', 'where'];
 
 /**
- * Never logged. No code logs a secret under these names; this is a safety net. Each name is matched at the top level
- * and in `err`, where the check costs other lines nothing.
+ * A safety net: no code logs secrets under these names, but they are redacted anyway. Names are matched only at the top
+ * level and in `err`, so other lines pay nothing for the check.
  */
 export const redacted: readonly string[] = [
   ...['password', 'currentPassword', 'passwordHash', 'apiKey', 'accessToken', 'refreshToken', 'secret'],
@@ -20,14 +20,17 @@ export const redacted: readonly string[] = [
   ...sent.flatMap((name) => [`err.${name}`, `err.aggregateErrors[*].${name}`]),
 ];
 
-/** JSON lines; readable on a terminal. Bodies, tokens and keys are never logged. Requests: see the access log. */
+/**
+ * Logs JSON lines, pretty-printed on a terminal. Bodies, tokens and keys are never logged. Requests are logged by
+ * `accessLog`.
+ */
 export function loggerModule(level: LogLevel, isTraced = false): DynamicModule {
   return LoggerModule.forRoot({
     forRoutes: [],
     pinoHttp: {
       level,
       redact: { paths: [...redacted], censor: '***' },
-      // A copy, because pino writes the members of the line into the object that it gets.
+      // Return a copy, because pino merges the line's fields into the mixin object.
       ...(isTraced && { mixin: () => ({ ...tracing()?.active() }) }),
       ...(process.stdout.isTTY
         ? { transport: { target: 'pino-pretty', options: { singleLine: true, ignore: 'pid,hostname' } } }
@@ -38,7 +41,7 @@ export function loggerModule(level: LogLevel, isTraced = false): DynamicModule {
   });
 }
 
-/** The lines of Nest about every module and route are for debugging. */
+/** Nest's messages about each module and route are demoted to debug level. */
 const framework = new Set(['NestFactory', 'InstanceLoader', 'RoutesResolver', 'RouterExplorer', 'NestApplication']);
 
 @Injectable()

@@ -10,7 +10,7 @@ function closeDebugger(): void {
 
 const isRequested = [...process.execArgv, process.env['NODE_OPTIONS']].join(' ').includes('--inspect');
 if (!isRequested) {
-  // Node acts twice on a signal that arrived while it was booting: immediately, and in the first turn of the event loop.
+  // Node handles a signal that arrived during boot twice: immediately, and in the first event loop iteration.
   closeDebugger();
   setImmediate(closeDebugger);
 }

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { holdsNode, requireItsDatabase, requireNodeDirectory, requireRoomForNode } from './node-directory';
 
-describe('the directory of a node', () => {
+describe("a node's data directory", () => {
   let parent: string;
   const make = (...path: readonly string[]): void => {
     const file = join(parent, ...path);
@@ -19,25 +19,25 @@ describe('the directory of a node', () => {
   afterEach(() => rmSync(parent, { recursive: true }));
 
   it.each([
-    ['missing', 'there is no'],
-    ['file', 'is no directory'],
-    ['var', 'has no log of a node'],
-    ['.', 'has no log of a node'],
-  ])('is not %j, which is told with the whole path', (name, reason) => {
+    ['missing', 'does not exist'],
+    ['file', 'is not a directory'],
+    ['var', 'contains no node log'],
+    ['.', 'contains no node log'],
+  ])('rejects %j and reports the absolute path', (name, reason) => {
     expect(() => requireNodeDirectory(join(parent, name))).toThrow(/^DATA_DIR: got /);
     expect(() => requireNodeDirectory(join(parent, name))).toThrow(`${join(parent, name)}`);
     expect(() => requireNodeDirectory(join(parent, name))).toThrow(reason);
   });
 
-  it('has a log, or the next one where a change of both was cut short', () => {
+  it('is recognized by its log, or by log.next after an interrupted swap', () => {
     expect(requireNodeDirectory(join(parent, 'node'))).toBe(join(parent, 'node'));
     make('swapped', 'log.next', '0000000000000001.wal');
     expect(holdsNode(join(parent, 'swapped'))).toBe(true);
   });
 
-  it('is not made where something else is called log', () => {
-    expect(() => requireRoomForNode(join(parent, 'var'))).toThrow('holds syslog');
-    // What a start that was cut short has left.
+  it('is not created where an unrelated log directory exists', () => {
+    expect(() => requireRoomForNode(join(parent, 'var'))).toThrow('contains syslog');
+    // Left behind by an interrupted start.
     make('begun', 'log', 'lock');
     make('prepared', 'admin-password');
     make('prepared', 'lost+found');
@@ -45,7 +45,7 @@ describe('the directory of a node', () => {
     for (const name of ['begun', 'missing', 'node', 'prepared', 'mounted']) requireRoomForNode(join(parent, name));
   });
 
-  it('has its database in it, or DATABASE_URL says where that is', () => {
+  it('must contain the embedded database unless DATABASE_URL is set', () => {
     const dataDir = join(parent, 'node');
     expect(() => requireItsDatabase({ dataDir, databaseUrl: null })).toThrow(/^DATABASE_URL: got no value/);
     requireItsDatabase({ dataDir, databaseUrl: 'postgres://localhost/configs' });

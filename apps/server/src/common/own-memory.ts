@@ -1,6 +1,6 @@
 /**
- * `Buffer.from` and `Buffer.concat` cut short results from a pool of up to 64 KiB, and zlib from its output of 16 KiB. The
- * whole stays in memory as long as any part of it is used. So bytes that are kept for long get memory of their own.
+ * `Buffer.from` and `Buffer.concat` return small results as slices of a pool of up to 64 KiB, and zlib slices its 16
+ * KiB output buffer. A slice keeps the whole allocation alive, so long-lived buffers get an allocation of their own.
  */
 export function textInOwnMemory(text: string): Buffer {
   const bytes = Buffer.allocUnsafeSlow(Buffer.byteLength(text));

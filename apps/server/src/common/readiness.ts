@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 
-/** Whether this node may answer requests of the API, and why not. */
+/** Tracks whether this node may serve API requests, and if not, why. */
 @Injectable()
 export class Readiness {
   #waiting: string | null = 'The node is starting.';
@@ -8,12 +8,12 @@ export class Readiness {
   #doubt: string | null = null;
   readonly #listeners: (() => void)[] = [];
 
-  /** Null while the node serves; otherwise the reason why it does not. */
+  /** Why the node is not serving, or null if it is. */
   get reason(): string | null {
     return this.#closed ?? this.#waiting ?? this.#doubt;
   }
 
-  /** Reports what the start is waiting for. */
+  /** Reports what startup is waiting for. */
   wait(reason: string): void {
     this.#waiting = reason;
     this.#notify();
@@ -24,14 +24,17 @@ export class Readiness {
     this.#notify();
   }
 
-  /** Stops serving for as long as there is a reason to doubt that this node has the right data. */
+  /** Suspends serving while this node's data may be wrong. Pass null to resume. */
   doubt(reason: string | null): void {
     if (reason === this.#doubt) return;
     this.#doubt = reason;
     this.#notify();
   }
 
-  /** Stops serving for good: the node was removed from its cluster, or its state is wrong. True the first time. */
+  /**
+   * Stops serving permanently, because the node was removed from its cluster or its state is wrong. Returns true on the
+   * first call.
+   */
   close(reason: string): boolean {
     const isFirst = this.#closed === null;
     this.#closed ??= reason;
@@ -39,7 +42,7 @@ export class Readiness {
     return isFirst;
   }
 
-  /** Calls the listener whenever `reason` may have changed. It must not throw. */
+  /** Calls the listener whenever `reason` may have changed. The listener must not throw. */
   onChange(listener: () => void): void {
     this.#listeners.push(listener);
   }

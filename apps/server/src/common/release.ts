@@ -1,10 +1,10 @@
-/** The version in package.json; a test holds that it is. */
+/** Must match the version in package.json; a test checks this. */
 export const release = '0.4.0'; // x-release-please-version
 
 /**
- * A cluster runs at a version that all its members understand. It is raised when the last of them runs a newer build,
- * and never lowered. A build that brings a new command version, or changes what the state is, makes this one greater.
- * Release 0.1.0 understands 1, 0.2.0 understands 2, and 0.3.0 understands 3.
+ * The highest cluster version that this build supports. A cluster runs at a version that all its nodes support: it
+ * rises once the last node is upgraded, and never falls. Increment this when adding a command version or changing the
+ * state format. Release 0.1.0 supports 1, 0.2.0 supports 2, and 0.3.0 supports 3.
  */
 export const newestClusterVersion = 4;
 

@@ -1,15 +1,15 @@
-/** Writes a text that is not part of the log. If its reader has gone, the process continues. */
+/** Writes text that is not part of the log. Write errors are ignored, so a closed pipe does not crash the process. */
 export function say(stream: NodeJS.WriteStream, text: string): void {
-  // Errors of files are thrown, those of pipes are emitted later.
+  // Files throw write errors, whereas pipes emit them later.
   outliveReaderOf(stream);
   try {
     stream.write(text);
   } catch {
-    // Nobody reads it.
+    // The stream has no reader.
   }
 }
 
-/** Ignores errors of a closed pipe, for writers that do not handle them. */
+/** Ignores errors from a closed pipe, for writers that do not handle them. */
 export function outliveReaderOf(stream: NodeJS.WriteStream): void {
   if (!stream.listeners('error').includes(nothing)) stream.on('error', nothing);
 }

@@ -11,8 +11,8 @@ interface Key {
 }
 
 /**
- * Encrypts texts that other nodes have to read too. The first key encrypts, all decrypt; several keys may have the same name.
- * `purpose` is bound to the text, so that it cannot be used elsewhere.
+ * Encrypts strings that other nodes must be able to read. The first key encrypts and all keys decrypt; key IDs need not
+ * be unique. `purpose` is authenticated with the ciphertext, so it cannot be reused in another context.
  */
 export class Sealing {
   readonly #keys: readonly Key[];
@@ -26,7 +26,7 @@ export class Sealing {
 
   seal(text: string, purpose: string): string {
     const [key] = this.#keys;
-    if (!key) throw new Error('there is no key to encrypt with');
+    if (!key) throw new Error('no encryption key is configured');
     const nonce = randomBytes(nonceBytes);
     const cipher = createCipheriv(algorithm, key.bytes, nonce, { authTagLength: tagBytes }).setAAD(
       Buffer.from(purpose),
@@ -35,7 +35,7 @@ export class Sealing {
     return `${key.kid}~${sealed.toString('base64url')}`;
   }
 
-  /** Undefined for what was changed, sealed for something else, or with a key that is gone. */
+  /** Returns undefined if the ciphertext was modified, has a different purpose, or its key is no longer configured. */
   open(sealed: string, purpose: string): string | undefined {
     const [kid, text = ''] = sealed.split('~');
     const bytes = Buffer.from(text, 'base64url');
@@ -60,5 +60,5 @@ function openWith(key: Key, bytes: Buffer, purpose: string): string | undefined 
   }
 }
 
-/** The name of the key that a text is encrypted with. */
+/** Returns the ID of the key that a ciphertext was encrypted with. */
 export const kidOf = (sealed: string): string => sealed.slice(0, Math.max(0, sealed.indexOf('~')));

@@ -2,16 +2,16 @@ import { setImmediate } from 'node:timers/promises';
 
 const sliceMs = 5;
 
-/** Divides long work on the main thread, so that other requests run in between. */
+/** Splits long-running work on the main thread into time slices, so that other requests can run in between. */
 export class Slices {
   #ends = performance.now() + sliceMs;
 
-  /** Whether other requests should run now. */
+  /** Whether the current slice is used up. */
   get isOver(): boolean {
     return performance.now() >= this.#ends;
   }
 
-  /** Call and await this after each step. */
+  /** Await this after each step. It yields to the event loop when the slice is used up. */
   async next(): Promise<void> {
     if (!this.isOver) return;
     await setImmediate();
@@ -19,7 +19,7 @@ export class Slices {
   }
 }
 
-/** As `map` of an array. */
+/** Like `Array.map`, but yields to the event loop between time slices. */
 export async function mapInSlices<Item, Result>(
   items: readonly Item[],
   toResult: (item: Item) => Result,

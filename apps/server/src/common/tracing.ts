@@ -2,7 +2,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 
 export type SpanAttributes = Readonly<Record<string, string | number | boolean>>;
 
-/** The names of the trace ids in log lines, as OpenTelemetry defines them. */
+/** Trace IDs under the log field names that OpenTelemetry defines. */
 export interface TraceIds {
   readonly trace_id: string;
   readonly span_id: string;
@@ -11,31 +11,31 @@ export interface TraceIds {
 export type HttpHandler = (request: IncomingMessage, response: ServerResponse) => void;
 
 /**
- * Spans of requests and log entries. Only sampled traces have a cost. Times are by `performance.now()`. An attribute
- * never contains a path, content, or anything that a client sent.
+ * Records spans for requests and log entries. Only sampled traces cost anything. Times are `performance.now()`
+ * timestamps. Attributes must never contain a path, config content or other client input.
  */
 export interface Tracer {
-  /** Wraps all handlers: creates a span for each request, as a child of the one in `traceparent`. */
+  /** Wraps the outermost handler to create a span for each request, as a child of the span in `traceparent`. */
   requests(handler: HttpHandler): HttpHandler;
-  /** Wraps the routes, so that their spans belong to the span of the request. */
+  /** Wraps the routes, so that their spans are children of the request's span. */
   routes(handler: HttpHandler): HttpHandler;
-  /** Runs the work in a span below the active one; without an active one it just runs it. */
+  /** Runs `work` in a child of the active span, or without a span if none is active. */
   inSpan<T>(name: string, attributes: SpanAttributes, work: () => T): T;
-  /** Records a finished span below the one in `traceparent`. */
+  /** Records a finished span as a child of the span in `traceparent`. */
   record(name: string, traceparent: string, startedAt: number, endedAt: number, attributes: SpanAttributes): void;
-  /** Records a finished span below that of the request behind this response, if there is one. */
+  /** Records a finished span as a child of this response's request span, if there is one. */
   recordOf(response: ServerResponse, name: string, startedAt: number, attributes: SpanAttributes): void;
   active(): TraceIds | undefined;
   of(response: ServerResponse): TraceIds | undefined;
-  /** W3C traceparent of the active span. */
+  /** The W3C traceparent of the active span. */
   traceparent(): string | undefined;
-  /** Sends the remaining spans, within the time that a stopping node has. */
+  /** Flushes the remaining spans within the shutdown deadline. */
   stop(): Promise<void>;
 }
 
 let tracer: Tracer | undefined;
 
-/** Undefined without an endpoint; then no tracing code is loaded or run. */
+/** Undefined if no endpoint is configured, in which case no tracing code is loaded. */
 export const tracing = (): Tracer | undefined => tracer;
 
 export function traceWith(next: Tracer | undefined): void {

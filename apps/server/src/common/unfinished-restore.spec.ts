@@ -3,12 +3,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beginRestore, endRestore, requireWholeRestore } from './unfinished-restore';
 
-describe('a restore that makes a node', () => {
+describe('a restore that creates a node', () => {
   let dataDir: string;
   beforeEach(() => (dataDir = mkdtempSync(join(tmpdir(), 'unfinished-restore-'))));
   afterEach(() => rmSync(dataDir, { recursive: true }));
 
-  it('is to be repeated when it was cut short, and leaves nothing when it has ended', () => {
+  it('blocks startup if it was interrupted, and leaves no marker once it has finished', () => {
     requireWholeRestore(dataDir);
     beginRestore(dataDir, '/backups/of today.gz');
     mkdirSync(join(dataDir, 'log'));
@@ -19,7 +19,7 @@ describe('a restore that makes a node', () => {
     expect(readdirSync(dataDir)).toEqual(['log']);
   });
 
-  it.each(['log', 'log.next'])('leaves it to the database whether it is whole when there is a %s', (name) => {
+  it.each(['log', 'log.next'])('leaves the completeness check to the database once %s exists', (name) => {
     beginRestore(dataDir, 'backup.gz');
     mkdirSync(join(dataDir, name));
     writeFileSync(join(dataDir, name, '0000000000000001.wal'), '');

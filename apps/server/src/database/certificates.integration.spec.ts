@@ -10,9 +10,9 @@ import { temporaryDirectory } from '../../../../test/support/postgres-directory'
 import { createDataSource } from './data-source';
 import { openDatabase } from './open-database';
 
-describeUnless(withoutPgBouncer, 'a database that shows a certificate of an authority of its own', () => {
+describeUnless(withoutPgBouncer, 'a database with a certificate from a private CA', () => {
   const directory = temporaryDirectory();
-  const authority = anAuthority('of the database');
+  const authority = anAuthority('database');
   const ca = (): string => join(directory.path, 'ca.crt');
   let database: TestDatabase;
   let server: PgBouncer;
@@ -28,7 +28,7 @@ describeUnless(withoutPgBouncer, 'a database that shows a certificate of an auth
     directory.remove();
   });
 
-  /** The refusal; undefined when it is connected. */
+  /** Returns the connection error, or undefined on success. */
   async function refusal(query: string, url = server.url, waitMs = 5_000): Promise<string | undefined> {
     const limits = { poolMax: 2, connectTimeoutMs: 10_000, statementTimeoutMs: 10_000 };
     const dataSource = createDataSource({ url: `${url}?${query}`, ...limits }, []);
@@ -41,7 +41,7 @@ describeUnless(withoutPgBouncer, 'a database that shows a certificate of an auth
     }
   }
 
-  it.each(['require', 'verify-ca', 'verify-full'])('is checked with sslmode=%s, without a warning', async (mode) => {
+  it.each(['require', 'verify-ca', 'verify-full'])('is verified with sslmode=%s, without a warning', async (mode) => {
     const warned = jest.spyOn(process, 'emitWarning');
     expect(await refusal(`sslmode=${mode}`)).toMatch(/is not trusted: .*sslrootcert=FILE/);
     expect(await refusal(`sslmode=${mode}&sslrootcert=${encodeURIComponent(ca())}`)).toBeUndefined();
@@ -51,14 +51,14 @@ describeUnless(withoutPgBouncer, 'a database that shows a certificate of an auth
     warned.mockRestore();
   });
 
-  it('is checked as libpq does it for who asks for that', async () => {
+  it('is verified as in libpq with uselibpqcompat=true', async () => {
     expect(await refusal('sslmode=require&uselibpqcompat=true')).toBeUndefined();
     const elsewhere = server.url.replace('127.0.0.1', 'localhost');
     expect(await refusal(`sslmode=require&uselibpqcompat=true&sslrootcert=${ca()}`, elsewhere)).toBeUndefined();
     expect(await refusal('sslmode=verify-full&uselibpqcompat=true')).toMatch(/is not trusted/);
   });
 
-  it('is not waited for when the file of the authority is missing', async () => {
+  it('fails immediately if the CA file is missing', async () => {
     const query = 'sslmode=require&sslrootcert=/nowhere/ca.crt';
     expect(await refusal(query, server.url, 3_600_000)).toMatch(/no such file.*\/nowhere\/ca.crt/);
   });

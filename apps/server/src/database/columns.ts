@@ -1,6 +1,6 @@
 import type { ColumnOptions } from 'typeorm';
 
-/** A log index or another count: bigint in PostgreSQL, a safe integer in the rows (the driver returns text). */
+/** A log index or other counter: bigint in PostgreSQL, a safe integer in entities (the driver returns a string). */
 export const safeInteger = {
   type: 'bigint',
   transformer: {
@@ -9,7 +9,7 @@ export const safeInteger = {
   },
 } as const satisfies ColumnOptions;
 
-/** A point in time: in rows RFC 3339 in UTC with milliseconds. */
+/** A timestamp, held in entities as an RFC 3339 string in UTC with milliseconds. */
 export const timestamp = {
   type: 'timestamptz',
   precision: 3,

@@ -8,9 +8,9 @@ import { DatabaseError } from './open-database';
 import { runMigrations } from './run-migrations';
 
 /**
- * Copies this node's database into an empty one on another server. It creates the tables with the migrations that the
- * old database had run, so that the missing ones can run afterwards. The new server fetches the rows directly. At the
- * end all rows on both sides are compared.
+ * Copies this node's database into an empty one on another server. The tables are created by the migrations that the
+ * source had run, so that pending ones can run afterwards. The target fetches the rows directly from the source, and
+ * both sides are compared at the end.
  */
 export async function copyDatabase(from: ConnectionOptions, to: ConnectionOptions): Promise<void> {
   const older = await connect(from);
@@ -21,7 +21,7 @@ export async function copyDatabase(from: ConnectionOptions, to: ConnectionOption
     const [expected, found] = [await contentOf(older), await contentOf(newer)];
     const lost = expected.filter((table, at) => table !== found[at]);
     if (lost.length > 0 || expected.length !== found.length)
-      throw new DatabaseError(`the copy is not what was copied: ${lost.join(', ')}`);
+      throw new DatabaseError(`the copy differs from the original: ${lost.join(', ')}`);
   } finally {
     await Promise.allSettled([older.end(), newer.end()]);
   }
@@ -29,19 +29,21 @@ export async function copyDatabase(from: ConnectionOptions, to: ConnectionOption
 
 async function connect(options: ConnectionOptions): Promise<Client> {
   const client = new Client({ ...options, ssl: false });
-  client.on('error', () => undefined); // the query in progress rejects with the same error
+  client.on('error', () => undefined); // The in-flight query rejects with the same error.
   await client.connect();
   return client;
 }
 
 async function runSameMigrations(older: Client, to: ConnectionOptions): Promise<void> {
   const tables = await tablesOf(older);
-  if (!tables.includes('migrations')) return; // it was killed before its first
+  if (!tables.includes('migrations')) return; // The node was killed before its first migration.
   const { rows } = await older.query<{ name: string }>('SELECT name FROM migrations');
   const names = new Set(rows.map(({ name }) => name));
   const known = migrations.filter(({ name }) => names.delete(name));
   if (names.size > 0)
-    throw new DatabaseError(`it was migrated by a newer build (${[...names].join(', ')}): start that build`);
+    throw new DatabaseError(
+      `the database was migrated by a newer build (${[...names].join(', ')}); start that build instead`,
+    );
   const limits = { poolMax: 2, connectTimeoutMs: 60_000, statementTimeoutMs: 0 };
   const options = dataSourceOptions({ url: connectionUrl(to), ...limits }, []);
   const dataSource = await new DataSource({ ...options, migrations: known }).initialize();
@@ -52,12 +54,12 @@ async function runSameMigrations(older: Client, to: ConnectionOptions): Promise<
   }
 }
 
-/** The new server reads the rows from the old one itself, all in one transaction. */
+/** The target server reads the rows from the source through postgres_fdw, in one transaction. */
 async function copyRows(newer: Client, { host, port, user, database }: ConnectionOptions): Promise<void> {
   const option = (name: string, value: unknown): string => `${name} ${newer.escapeLiteral(String(value))}`;
   const place = [option('host', host), option('port', port), option('dbname', database)].join(', ');
   await newer.query('BEGIN');
-  // The references were valid in the old database and need no check.
+  // Foreign keys were valid in the source, so skip checking them.
   await newer.query('SET LOCAL session_replication_role = replica');
   await newer.query('CREATE EXTENSION postgres_fdw');
   await newer.query(`CREATE SERVER older FOREIGN DATA WRAPPER postgres_fdw OPTIONS (${place})`);
@@ -66,9 +68,10 @@ async function copyRows(newer: Client, { host, port, user, database }: Connectio
   await newer.query('IMPORT FOREIGN SCHEMA public FROM SERVER older INTO older');
   const names = await tablesOf(newer, 'older');
   const tables = names.map((name) => newer.escapeIdentifier(name));
-  // Tables that no migration created are copied too: they belong to somebody.
+  // Also copy tables that no migration created, because someone may depend on them.
   for (const table of tables) await newer.query(`CREATE TABLE IF NOT EXISTS public.${table} (LIKE older.${table})`);
-  // Rows that migrations wrote are copied too. All tables are emptied at once, because they refer to each other.
+  // Clear rows written by migrations, since the source has them too. Truncate all tables at once, because they
+  // reference each other.
   if (tables.length > 0) await newer.query(`TRUNCATE ${tables.map((table) => `public.${table}`).join(', ')}`);
   for (const table of tables) await newer.query(`INSERT INTO public.${table} SELECT * FROM older.${table}`);
   if (names.includes('migrations')) await newer.query(`SELECT setval('migrations_id_seq', max(id)) FROM migrations`);
@@ -85,7 +88,7 @@ async function tablesOf(client: Client, schema = 'public'): Promise<readonly str
   return rows.map(({ name }) => name);
 }
 
-/** One line per table: the number of its rows, and a sum over their contents that does not depend on their order. */
+/** Returns one line per table, with its row count and an order-independent checksum. */
 async function contentOf(client: Client): Promise<readonly string[]> {
   const lines: string[] = [];
   for (const name of await tablesOf(client)) {

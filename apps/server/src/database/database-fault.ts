@@ -1,6 +1,8 @@
 import { lackOfConnections } from './pool-share';
 import { isTransient } from './transient-error';
 
-/** What is wrong with the database, in words that anybody may read; undefined if it is not the cause, or will not recover. */
+/**
+ * Describes a transient database failure in terms that are safe to show any caller. Returns undefined for other errors.
+ */
 export const databaseFault = (error: unknown): string | undefined =>
-  lackOfConnections(error) ?? (isTransient(error) ? 'The database of this node is away.' : undefined);
+  lackOfConnections(error) ?? (isTransient(error) ? "This node's database is unavailable." : undefined);

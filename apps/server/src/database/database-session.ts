@@ -13,8 +13,8 @@ export interface Statement {
 }
 
 /**
- * A connection outside the pool, with the same settings. Its owner never waits for other queries, and can drop it
- * together with whatever it is doing.
+ * A dedicated connection outside the pool, with the same settings. Its owner never waits behind other queries, and can
+ * drop it in the middle of one.
  */
 export class DatabaseSession {
   #lost: Error | undefined;
@@ -31,7 +31,7 @@ export class DatabaseSession {
     dataSource: DataSource,
     applicationName: string,
     onLost: () => void = () => undefined,
-    /** Other settings than those of the pool. */
+    /** Overrides for the pool's settings. */
     settings: Pick<ClientConfig, 'query_timeout'> = {},
   ): Promise<DatabaseSession> {
     const { master: pool } = dataSource.driver as unknown as { readonly master: OurPool };
@@ -67,12 +67,12 @@ export class DatabaseSession {
     return this.client.query<Row>(withSettings(this.client, text), values as unknown[] | undefined);
   }
 
-  /** Sends all statements at once; resolves with the outcome of each after the last one. */
+  /** Pipelines the statements, and resolves with each one's outcome. */
   queryAll(statements: readonly Statement[]): Promise<readonly PromiseSettledResult<QueryResult>[]> {
     return Promise.allSettled(statements.map(({ text, values }) => this.query(text, values)));
   }
 
-  /** The server rolls back what was not committed. Never throws: a connection that does not answer is cut. */
+  /** The server rolls back anything uncommitted. Never throws: an unresponsive connection is destroyed. */
   close(): void {
     this.#lost ??= new Error('Connection terminated');
     this.client.end().catch(() => undefined);

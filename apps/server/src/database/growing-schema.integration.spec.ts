@@ -5,31 +5,34 @@ import { createTestDatabase } from '../../../../test/support/postgres';
 import type { TestDatabase } from '../../../../test/support/postgres';
 import { migrations } from './migrations';
 
-/** Builds of these releases write to a database with all later migrations: CONTRIBUTING.md says what that asks for. */
+/**
+ * The migrations of the first release. Released builds must still be able to write to a database that has all later
+ * migrations; CONTRIBUTING.md lists the rules.
+ */
 const firstRelease = ['CreateTables1795300000000', 'AddClusterMembers1795400000000', 'AddFormerClusters1795500000000'];
 
 interface Part {
   readonly table: string;
   readonly name: string;
-  /** The columns that it is about; none for an expression. */
+  /** The columns involved; empty for an expression. */
   readonly columns: readonly string[];
   readonly definition: string;
   readonly kind: 'column' | 'index' | 'constraint';
-  /** Whether every row has to satisfy it, also one of a build that does not know it. */
-  readonly binds: boolean;
-  /** An index that cannot hold long texts. */
-  readonly bounds: boolean;
+  /** Whether every row must satisfy it, including rows written by a build that does not know about it. */
+  readonly constrains: boolean;
+  /** Whether it is a B-tree index, which cannot hold long strings. */
+  readonly limits: boolean;
 }
 
 const columnsOf = (numbers: string, table: string): string =>
   `coalesce((SELECT array_agg(attname::text) FROM pg_attribute WHERE attrelid = ${table} AND attnum = ANY (${numbers})), '{}')`;
 
-/** Not-null constraints are told with their columns. */
+/** NOT NULL constraints are reported as part of their columns. */
 const catalog = `
   SELECT 'column' AS kind, c.relname AS "table", a.attname AS name, ARRAY[a.attname::text] AS columns,
       concat_ws(' ', format_type(a.atttypid, a.atttypmod), a.attcollation::text, a.attnotnull::text, a.attidentity, a.attgenerated,
         pg_get_expr(d.adbin, d.adrelid)) AS definition,
-      a.attnotnull OR d.adbin IS NOT NULL OR a.attidentity <> '' AS binds, false AS bounds
+      a.attnotnull OR d.adbin IS NOT NULL OR a.attidentity <> '' AS constrains, false AS limits
     FROM pg_attribute a JOIN pg_class c ON c.oid = a.attrelid LEFT JOIN pg_attrdef d ON d.adrelid = c.oid AND d.adnum = a.attnum
     WHERE c.relnamespace = 'public'::regnamespace AND c.relkind = 'r' AND a.attnum > 0 AND NOT a.attisdropped
   UNION ALL SELECT 'index', c.relname, i.relname, ${columnsOf('x.indkey::int2[]', 'c.oid')}, pg_get_indexdef(i.oid), x.indisunique, am.amname = 'btree'
@@ -39,7 +42,7 @@ const catalog = `
     FROM pg_constraint k JOIN pg_class c ON c.oid = k.conrelid
     WHERE c.relnamespace = 'public'::regnamespace AND k.contype <> 'n'`;
 
-/** What a migration did that a build without it cannot work with. */
+/** Lists the schema changes that would break a build without the migration. */
 function faults(before: readonly Part[], after: readonly Part[]): readonly string[] {
   const idOf = ({ kind, table, name }: Pick<Part, 'kind' | 'table' | 'name'>): string => `${kind} ${table}.${name}`;
   const [old, left] = [before, after].map((parts) => new Map(parts.map((part) => [idOf(part), part])));
@@ -49,15 +52,16 @@ function faults(before: readonly Part[], after: readonly Part[]): readonly strin
     .map((part) => `changes the ${idOf(part)}`);
   for (const part of after) {
     if (old?.has(idOf(part)) || !oldTables.has(part.table)) continue;
-    const { table, columns, binds, bounds } = part;
-    // A row of an older build leaves new columns empty, and whatever includes one of them does not bind that row.
+    const { table, columns, constrains, limits } = part;
+    // An older build leaves new columns null, so a constraint that includes one does not apply to its rows.
     const covered = columns.map((name) => old?.get(idOf({ kind: 'column', table, name })));
-    if (binds && (part.kind === 'column' || !covered.includes(undefined)))
-      found.push(`binds older builds by the ${idOf(part)}`);
+    if (constrains && (part.kind === 'column' || !covered.includes(undefined)))
+      found.push(`constrains older builds with the ${idOf(part)}`);
     const isBounded = (name: string): boolean =>
-      before.some((other) => other.bounds && other.table === table && other.columns.includes(name));
+      before.some((other) => other.limits && other.table === table && other.columns.includes(name));
     const unbounded = covered.find((column) => column?.definition.startsWith('text') && !isBounded(column.name));
-    if (bounds && !binds && unbounded) found.push(`indexes ${idOf(unbounded)}, which older builds let grow too long`);
+    if (limits && !constrains && unbounded)
+      found.push(`indexes ${idOf(unbounded)}, which older builds may fill with values too long to index`);
   }
   return found;
 }
@@ -84,7 +88,7 @@ describe('a migration after the first release', () => {
     return faults(before, (await runner.query(catalog)) as readonly Part[]);
   }
 
-  it('only adds what builds before it can work beside', async () => {
+  it('stays compatible with older builds', async () => {
     await open(await createTestDatabase());
     const found: Record<string, readonly string[]> = {};
     for (const Migration of migrations) {
@@ -101,19 +105,19 @@ describe('a migration after the first release', () => {
       [],
     ],
     ['CREATE TABLE teams (id text PRIMARY KEY, size integer NOT NULL CHECK (size > 0))', []],
-    ['ALTER TABLE configs ADD team text NOT NULL', ['binds older builds by the column configs.team']],
-    ["ALTER TABLE configs ADD team text DEFAULT ''", ['binds older builds by the column configs.team']],
+    ['ALTER TABLE configs ADD team text NOT NULL', ['constrains older builds with the column configs.team']],
+    ["ALTER TABLE configs ADD team text DEFAULT ''", ['constrains older builds with the column configs.team']],
     ['ALTER TABLE configs DROP content', ['changes the column configs.content']],
     ['ALTER TABLE configs ALTER version TYPE bigint', ['changes the column configs.version']],
     ['ALTER TABLE projects ALTER description SET NOT NULL', ['changes the column projects.description']],
     ['DROP INDEX configs_by_schema', ['changes the index configs.configs_by_schema']],
-    ['CREATE UNIQUE INDEX one ON configs (content)', ['binds older builds by the index configs.one']],
+    ['CREATE UNIQUE INDEX one ON configs (content)', ['constrains older builds with the index configs.one']],
     [
       'ALTER TABLE configs ADD CONSTRAINT few CHECK (version < 9)',
-      ['binds older builds by the constraint configs.few'],
+      ['constrains older builds with the constraint configs.few'],
     ],
     ['CREATE INDEX ON projects (description)', [expect.stringContaining('indexes column projects.description')]],
-  ])('is judged rightly: %s', async (statement, expected) => {
+  ])('is classified correctly: %s', async (statement, expected) => {
     await open(await aMigratedDatabase());
     expect(await faultsOf(() => runner.query(statement))).toEqual(expected);
   });

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 const folder = join(__dirname, '..', '..', '..', '..', 'migrations');
 const load = createRequire(__filename);
 
-/** What each file of `migrations/` exports, in the order of their names, which begin with the time. */
+/** The classes exported by the files in `migrations/`, ordered by file name, which starts with a timestamp. */
 export const migrations: readonly (new () => object)[] = readdirSync(folder)
   .filter((name) => /^\d+-.*\.[jt]s$/.test(name))
   .sort()

@@ -5,7 +5,7 @@ import { parseEnvironment } from '../common/settings/env';
 import { NodeDatabase } from './node-database';
 
 describe('NodeDatabase', () => {
-  it('gives the limits of the environment to its pool and to every session', async () => {
+  it('applies the configured limits to its pool and to every session', async () => {
     const database = await createTestDatabase();
     const environment = parseEnvironment({
       DATABASE_URL: database.url,
@@ -17,7 +17,7 @@ describe('NodeDatabase', () => {
     try {
       const { driver, manager } = await node.start([]);
       const { options } = (driver as unknown as { readonly master: { readonly options: object } }).master;
-      // The node itself takes two.
+      // The node reserves two connections.
       expect(options).toMatchObject({ max: 6, connectionTimeoutMillis: 7_000, query_timeout: 16_000 });
       const shown = await manager.query(
         "SELECT current_setting('statement_timeout') AS statement, current_setting('idle_in_transaction_session_timeout') AS idle",

@@ -15,18 +15,18 @@ import { PoolShare } from './pool-share';
 import { runMigrations } from './run-migrations';
 import { errorText } from './transient-error';
 
-/** How long to wait for a database that starts together with the node. */
+/** How long to wait for a database that is starting at the same time as the node. */
 const patienceMs = 60_000;
 /**
- * Connections that are not in the pool: of the persister, and of a snapshot; with a shared database three of the log, one for
- * the tables, and one that replaces another.
+ * Connections outside the pool. With Raft: one for the persister and one for snapshots. With a shared database: three
+ * for the log, one for the tables, and one spare for reconnecting.
  */
 const besidePool = { raft: 2, database: 5 } as const;
 const leastForQueries = 2;
 const poolStopMs = 500;
 const serverStopMs = 1_500;
 
-/** False if it takes longer. A later rejection is ignored, because nobody waits for it any more. */
+/** Resolves to false on timeout. A later rejection is ignored, because nothing awaits it any more. */
 async function endsWithin(milliseconds: number, end: Promise<unknown>): Promise<boolean> {
   let timer: NodeJS.Timeout | undefined;
   const late = new Promise<false>((resolve) => (timer = setTimeout(() => resolve(false), milliseconds)));
@@ -59,12 +59,12 @@ export class NodeDatabase {
     return this.#dataSource;
   }
 
-  /** Whether PostgreSQL has refused this node a further connection lately, so that queries wait for each other. */
+  /** Whether PostgreSQL recently refused this node a connection, so that queries are queuing. */
   get lacksConnections(): boolean {
     return this.#share?.isShort ?? false;
   }
 
-  /** Connects, and brings the schema up to this build. */
+  /** Connects and runs pending migrations. */
   async start(entities: EntityList): Promise<DataSource> {
     const dataSource = await this.connect(entities);
     await runMigrations(dataSource);
@@ -83,10 +83,9 @@ export class NodeDatabase {
       statementTimeoutMs: databaseStatementTimeoutMs,
     };
     const onIdleConnectionLost = (error: Error) => {
-      // The error contains the whole client, so only its text is logged. While the node stops, all connections are
-      // lost.
-      if (!this.#stopping.signal.aborted)
-        this.logger.warn(`an idle connection to the database was lost: ${errorText(error)}`);
+      // Log only the message, because the error object includes the whole client. Lost connections are expected during
+      // shutdown.
+      if (!this.#stopping.signal.aborted) this.logger.warn(`lost an idle database connection: ${errorText(error)}`);
     };
     this.#dataSource = createDataSource({ url, ...limits, onIdleConnectionLost }, entities);
     const onRetry = (reason: string) => this.logger.warn(`waiting for the database: ${reason}`);
@@ -108,22 +107,20 @@ export class NodeDatabase {
   }
 
   async #stopServer(): Promise<void> {
-    // A failed or cancelled start has left nothing to close.
+    // A failed or cancelled start leaves nothing to close.
     const embedded = await this.#embedded?.catch(() => undefined);
     await embedded?.stop();
   }
 
-  /**
-   * Neither a hanging query nor a server that does not end delays the stop of the node: everything it acknowledged is
-   * in its log.
-   */
+  /** A hung query or server does not delay shutdown: everything that the node acknowledged is in its log. */
   async stop(): Promise<void> {
     this.#stopping.abort();
     if (this.#dataSource?.isInitialized && !(await endsWithin(poolStopMs, this.#dataSource.destroy())))
-      this.logger.warn(`the connections to the database did not end within ${poolStopMs} ms and are left to break`);
+      this.logger.warn(`database connections did not close within ${poolStopMs} ms; abandoning them`);
     if (!(await endsWithin(serverStopMs, this.#stopServer())))
       this.logger.warn(
-        `the embedded PostgreSQL did not end within ${serverStopMs} ms: it ends after the node, and what it misses comes from the log at the next start`,
+        `embedded PostgreSQL did not stop within ${serverStopMs} ms; it will stop after the node, and any ` +
+          'missing writes will be replayed from the log at the next start',
       );
   }
 }

@@ -14,7 +14,7 @@ describe('openDatabase', () => {
   const dataSourceOf = (url: string, options: Partial<DatabaseOptions> = {}) =>
     createDataSource({ url, ...limits, ...options }, []);
 
-  it('gives up in time when nobody listens, says what to do, and keeps the password to itself', async () => {
+  it('times out with advice when nothing is listening, without revealing the password', async () => {
     const port = await freePort();
     const dataSource = dataSourceOf(`postgres://user:hush-hush@127.0.0.1:${port}/configs`);
     const opening = openDatabase(dataSource, { waitMs: 400 });
@@ -30,7 +30,7 @@ describe('openDatabase', () => {
     expect(error?.message).not.toContain('hush-hush');
   });
 
-  it('gives up in time when somebody listens who does not answer', async () => {
+  it('times out when the server accepts connections but does not respond', async () => {
     const silent = createServer((socket) => socket.on('error', () => undefined).resume());
     await new Promise<void>((resolve) => silent.listen(0, '127.0.0.1', resolve));
     const { port } = silent.address() as AddressInfo;
@@ -40,12 +40,12 @@ describe('openDatabase', () => {
     await new Promise((resolve) => silent.close(resolve));
   });
 
-  it('waits for a database that appears a little later', async () => {
+  it('waits for a database that becomes available', async () => {
     const database = await createTestDatabase();
     const admin = new Client({ connectionString: database.url.replace(database.name, 'postgres') });
     await admin.connect();
     await admin.query(`ALTER DATABASE ${database.name} CONNECTION LIMIT 0`);
-    await admin.query(`CREATE ROLE ${database.name} LOGIN`); // for a superuser there is no limit
+    await admin.query(`CREATE ROLE ${database.name} LOGIN`); // Connection limits do not apply to superusers.
     const dataSource = dataSourceOf(database.url.replace(/\/\/[^@]*@/, `//${database.name}@`));
     const opened = openDatabase(dataSource, {
       waitMs: 30_000,
@@ -59,7 +59,7 @@ describe('openDatabase', () => {
     await admin.end();
   });
 
-  it('waits for a database that goes away when it has just been reached', async () => {
+  it('retries when the connection drops right after connecting', async () => {
     const database = await createTestDatabase();
     const dataSource = dataSourceOf(database.url);
     jest.spyOn(dataSource, 'query').mockRejectedValueOnce(new Error('Connection terminated unexpectedly'));
@@ -70,16 +70,16 @@ describe('openDatabase', () => {
     await database.drop();
   });
 
-  it('does not wait for what waiting cannot mend', async () => {
+  it('fails immediately on a permanent error', async () => {
     const database = await createTestDatabase();
     const missing = dataSourceOf(database.url.replace(database.name, 'no_such_database'));
     await expect(openDatabase(missing, { waitMs: 600_000 })).rejects.toThrow(
-      /refused this node: .*does not exist.*Correct DATABASE_URL/,
+      /rejected the connection: .*does not exist.*Correct DATABASE_URL/,
     );
     await database.drop();
   });
 
-  it('refuses a database that cannot hold every text', async () => {
+  it('rejects a database that is not UTF-8', async () => {
     const database = await createTestDatabase();
     const admin = new Client({ connectionString: database.url });
     await admin.connect();
@@ -94,7 +94,7 @@ describe('openDatabase', () => {
     await database.drop();
   });
 
-  it('survives the end of an idle connection, and opens another for the next query', async () => {
+  it('survives losing an idle connection, and opens a new one for the next query', async () => {
     const database = await createTestDatabase();
     const lost: Error[] = [];
     const dataSource = dataSourceOf(database.url, { onIdleConnectionLost: (error) => lost.push(error) });
@@ -104,7 +104,7 @@ describe('openDatabase', () => {
     await admin.query(
       `SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = current_database() AND application_name = 'config-guardian'`,
     );
-    await eventually('the loss is told', () => lost[0]);
+    await eventually('the lost connection is reported', () => lost[0]);
     expect(lost).toHaveLength(1);
     await expect(dataSource.query('SELECT 1 AS one')).resolves.toEqual([{ one: 1 }]);
     await admin.end();

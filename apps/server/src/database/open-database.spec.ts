@@ -1,10 +1,10 @@
 import { whyUnfit } from './open-database';
 
-describe('whether a database is refused', () => {
+describe('findIncompatibility', () => {
   const postgres = { encoding: 'UTF8', version: '130023', product: 'PostgreSQL 13.23 on x86_64-pc-linux-gnu' };
 
   it.each([
-    ['that fits', {}, undefined],
+    ['that is supported', {}, undefined],
     [
       'with another encoding',
       { encoding: 'LATIN1' },
@@ -14,10 +14,14 @@ describe('whether a database is refused', () => {
     [
       'that is CockroachDB',
       { product: 'CockroachDB CCL v25.2.1 (x86_64)' },
-      /^db\/configs is CockroachDB, which lacks/,
+      /^db\/configs is CockroachDB, which does not support/,
     ],
-    ['that is YugabyteDB', { product: 'PostgreSQL 15.12-YB-2025.1.0.0-b0' }, /^db\/configs is YugabyteDB, which lacks/],
-  ])('%s', (_name, found, reason) => {
+    [
+      'that is YugabyteDB',
+      { product: 'PostgreSQL 15.12-YB-2025.1.0.0-b0' },
+      /^db\/configs is YugabyteDB, which does not support/,
+    ],
+  ])('checks a database %s', (_name, found, reason) => {
     const given = whyUnfit({ ...postgres, ...found }, 'db/configs');
     expect(given).toEqual(reason && expect.stringMatching(reason));
   });

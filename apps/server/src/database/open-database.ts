@@ -2,7 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { DataSource } from 'typeorm';
 import { errorText, isTransient } from './transient-error';
 
-/** Why this node cannot work with its database; the message tells the operator what to do. */
+/** This node cannot use its database. The message tells the operator what to do. */
 export class DatabaseError extends Error {
   constructor(message: string, cause?: unknown) {
     super(message, { cause });
@@ -11,7 +11,7 @@ export class DatabaseError extends Error {
 }
 
 export interface OpenOptions {
-  /** How long to wait for a server that is not there yet. */
+  /** How long to wait for a server that is not available yet. */
   readonly waitMs: number;
   readonly onRetry?: (reason: string) => void;
 }
@@ -19,10 +19,10 @@ export interface OpenOptions {
 const firstPauseMs = 100;
 const longestPauseMs = 2_000;
 
-/** After a failover the address may lead to the former primary for a while. */
+/** After a failover, the address may still point to the former primary for a while. */
 class StandbyError extends Error {}
 
-/** Connects, waiting for a database that starts at the same time as this node, but not for ever. */
+/** Connects, retrying for up to `waitMs` in case the database is starting at the same time as this node. */
 export async function openDatabase(dataSource: DataSource, { waitMs, onRetry }: OpenOptions): Promise<void> {
   const deadline = Date.now() + waitMs;
   for (let pauseMs = firstPauseMs; ; pauseMs = Math.min(2 * pauseMs, longestPauseMs)) {
@@ -40,8 +40,8 @@ export async function openDatabase(dataSource: DataSource, { waitMs, onRetry }: 
 }
 
 /**
- * The database must be able to store every text of the state machine, so it needs UTF-8. The query runs in a
- * transaction to find out whether a pooler allows transactions.
+ * The database needs UTF-8 to store every string in the state machine. The query runs in a transaction to detect a
+ * pooler that does not allow them.
  */
 async function refuseUnfit(dataSource: DataSource): Promise<void> {
   const [found] = await dataSource.transaction((manager) =>
@@ -56,53 +56,54 @@ async function refuseUnfit(dataSource: DataSource): Promise<void> {
     throw new DatabaseError(reason);
   }
   if (found?.isStandby) {
-    // The next attempt makes new connections, which may lead to the primary.
+    // The next attempt opens new connections, which may reach the primary.
     await dataSource.destroy();
-    throw new StandbyError(`${placeOf(dataSource)} is a standby, which takes no writes`);
+    throw new StandbyError(`${placeOf(dataSource)} is a read-only standby`);
   }
 }
 
 export interface FoundDatabase {
   readonly encoding: string;
   readonly version: string;
-  /** What the server calls itself. */
+  /** The server's `version()` string. */
   readonly product: string;
 }
 
 export function whyUnfit({ encoding, version, product }: FoundDatabase, place: string): string | undefined {
-  // They speak the protocol of PostgreSQL.
+  // These databases speak the PostgreSQL protocol but are not compatible enough.
   const [other] = /CockroachDB|(?<=-)YB(?=-)/.exec(product) ?? [];
   if (other !== undefined)
     return (
-      `${place} is ${other === 'YB' ? 'YugabyteDB' : other}, which lacks constraints that are checked at the end of a ` +
-      'transaction. Name a PostgreSQL in DATABASE_URL.'
+      `${place} is ${other === 'YB' ? 'YugabyteDB' : other}, which does not support deferred constraints. Point ` +
+      'DATABASE_URL at a PostgreSQL server.'
     );
   if (encoding !== 'UTF8')
     return (
-      `The database ${place} has the encoding ${encoding}; it must be UTF8. ` +
-      `Make another one with "CREATE DATABASE ... ENCODING 'UTF8' TEMPLATE template0" and name it in DATABASE_URL.`
+      `The database ${place} has the encoding ${encoding}; it must be UTF8. Create a new one with "CREATE ` +
+      "DATABASE ... ENCODING 'UTF8' TEMPLATE template0\" and point DATABASE_URL at it."
     );
   return Number(version) < 130_000
-    ? `${place} runs PostgreSQL older than 13. Move the database to version 13 or newer.`
+    ? `${place} runs PostgreSQL older than 13. Upgrade it to version 13 or later.`
     : undefined;
 }
 
-/** PgBouncer answers BEGIN this way in its statement mode, which allows no transactions. */
+/** PgBouncer's response to BEGIN in statement mode, which does not allow transactions. */
 const isWithoutTransactions = (error: unknown): boolean => errorText(error).includes('statement pooling');
 
-/** Node's error codes for certificates that OpenSSL refuses. */
+/** Matches Node's error codes for certificates that OpenSSL rejects. */
 const isOfCertificate = (error: unknown): boolean =>
   /^(SELF_SIGNED|DEPTH_ZERO|UNABLE_TO|CERT_|ERR_TLS_CERT)/.test(String((error as NodeJS.ErrnoException).code));
 
 function unreachable(dataSource: DataSource, waitMs: number, error: unknown): DatabaseError {
   if (error instanceof StandbyError)
     return new DatabaseError(
-      `For ${waitMs / 1000} s, ${error.message}. Name the primary in DATABASE_URL, or an address that leads to it after a failover too.`,
+      `After ${waitMs / 1000} s, ${error.message}. Point DATABASE_URL at the primary, or at an address that ` +
+        'follows it after a failover.',
       error,
     );
   return new DatabaseError(
     `PostgreSQL at ${placeOf(dataSource)} could not be reached within ${waitMs / 1000} s: ${errorText(error)}. ` +
-      'Start it or correct DATABASE_URL, then start this node again; what it has acknowledged is safe in its log.',
+      "Start it or correct DATABASE_URL, then restart this node. Acknowledged writes are safe in the node's log.",
     error,
   );
 }
@@ -111,23 +112,24 @@ function unusable(dataSource: DataSource, error: unknown): DatabaseError {
   if (error instanceof DatabaseError) return error;
   if (isWithoutTransactions(error))
     return new DatabaseError(
-      `The pooler at ${placeOf(dataSource)} allows no transactions, and a node needs them: set pool_mode to transaction or ` +
-        'session in PgBouncer, or name PostgreSQL itself in DATABASE_URL.',
+      `The pooler at ${placeOf(dataSource)} does not allow transactions, which a node needs: set pool_mode to ` +
+        'transaction or session in PgBouncer, or point DATABASE_URL directly at PostgreSQL.',
       error,
     );
   if (isOfCertificate(error))
     return new DatabaseError(
-      `The certificate of PostgreSQL at ${placeOf(dataSource)} is not trusted: ${errorText(error)}. DATABASE_URL names the ` +
-        'file of its authority with sslrootcert=FILE, and a host that the certificate is for.',
+      `The certificate of PostgreSQL at ${placeOf(dataSource)} is not trusted: ${errorText(error)}. In ` +
+        'DATABASE_URL, set its CA with sslrootcert=FILE and use a host name that the certificate covers.',
       error,
     );
   return new DatabaseError(
-    `PostgreSQL at ${placeOf(dataSource)} refused this node: ${errorText(error)}. Correct DATABASE_URL or the rights of its user.`,
+    `PostgreSQL at ${placeOf(dataSource)} rejected the connection: ${errorText(error)}. Correct DATABASE_URL or ` +
+      "its user's privileges.",
     error,
   );
 }
 
-/** Host, port and database, never the user's password. */
+/** Formats the host, port and database, never the password. */
 function placeOf(dataSource: DataSource): string {
   const { url } = dataSource.options as { readonly url?: string };
   try {

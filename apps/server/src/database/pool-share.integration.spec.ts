@@ -6,10 +6,10 @@ import { parseEnvironment } from '../common/settings/env';
 import { databaseFault } from './database-fault';
 import { NodeDatabase } from './node-database';
 
-/** As many connections as a role may have in all. */
+/** The role's total connection limit. */
 const limit = 4;
 
-describe('nodes whose PostgreSQL has few connections', () => {
+describe('nodes whose PostgreSQL is short of connections', () => {
   let database: TestDatabase;
   let role: string;
   const nodes: NodeDatabase[] = [];
@@ -36,7 +36,7 @@ describe('nodes whose PostgreSQL has few connections', () => {
     warnings.splice(0);
   });
 
-  it('answer all queries, say why they are slow, and share what there is', async () => {
+  it('share the available connections, complete all queries and log a warning', async () => {
     const both = [await aNode(), await aNode()];
     const queries = both.flatMap((node) =>
       Array.from({ length: 60 }, () => node.dataSource.query<unknown[]>('SELECT pg_sleep(0.005)')),
@@ -45,14 +45,14 @@ describe('nodes whose PostgreSQL has few connections', () => {
       queries.map(() => expect.objectContaining({ status: 'fulfilled' })),
     );
     expect(both.some(({ lacksConnections }) => lacksConnections)).toBe(true);
-    expect(warnings[0]).toMatch(/^PostgreSQL has no further connection for this node \(too many connections for role/);
+    expect(warnings[0]).toMatch(/^PostgreSQL refused a new connection \(too many connections for role/);
   });
 
-  it('name the cause when no connection becomes free in time', async () => {
+  it('report the cause when no connection becomes free in time', async () => {
     const node = await aNode({ DATABASE_CONNECT_TIMEOUT: '300ms', DATABASE_POOL_MAX: '2' });
     const slow = [1, 2].map(() => node.dataSource.query('SELECT pg_sleep(2)'));
     const fault = await node.dataSource.query('SELECT 1').then(() => undefined, databaseFault);
-    expect(fault).toBe('All connections of this node to PostgreSQL are busy.');
+    expect(fault).toBe("All of this node's PostgreSQL connections are busy.");
     await Promise.all(slow);
   });
 });

@@ -4,34 +4,37 @@ import { isNativeError } from 'node:util/types';
 type Release = (destroy?: Error | boolean) => void;
 type OnClient = (error: Error | undefined, client: PoolClient | undefined, release: Release) => void;
 
-/** Members of a pool that its types do not show, or only as constants. */
+/** Pool members that the `pg` types omit or declare as read-only. */
 interface OpenPool {
   readonly options: { max: number };
   connect(callback: OnClient): void;
 }
 
-/** The pause before another attempt where this node has no connection at all. */
+/** The delay before retrying when this node has no connections at all. */
 const pauseMs = 100;
-/** How long the pool stays smaller before it asks for one more connection. */
+/** How long a shrunken pool waits before growing by one connection. */
 const smallerMs = 10_000;
 const toldEveryMs = 600_000;
 
-/** Whether the server, this role or this database has as many connections as it may have. */
+/** Whether the server, role or database has reached its connection limit. */
 const isRefused = (error: unknown): boolean => isNativeError(error) && 'code' in error && error.code === '53300';
 
-/** Whether no connection of the pool became free in time. */
+/** Whether the wait for a pooled connection timed out. */
 const isBusy = (error: unknown): boolean =>
   isNativeError(error) && error.message.startsWith('timeout exceeded when trying to connect');
 
-/** Why a query got no connection, in words that anybody may read; undefined if it failed for another reason. */
+/**
+ * Explains why a query got no connection, in terms that are safe to show any caller. Returns undefined for other
+ * errors.
+ */
 export const lackOfConnections = (error: unknown): string | undefined => {
   if (isRefused(error)) return 'PostgreSQL has no free connection for this node.';
-  return isBusy(error) ? 'All connections of this node to PostgreSQL are busy.' : undefined;
+  return isBusy(error) ? "All of this node's PostgreSQL connections are busy." : undefined;
 };
 
 /**
- * The connections that PostgreSQL leaves to this pool. When it refuses one, queries wait for those that the pool has, and
- * it gives one back, so that each of several nodes on one server gets its share.
+ * Adapts the pool size to the connections that PostgreSQL has available. When a connection is refused, queries wait for
+ * the existing ones and the pool gives one up, so that several nodes on one server each get a share.
  */
 export class PoolShare {
   readonly #most: number;
@@ -57,7 +60,7 @@ export class PoolShare {
     }) as Pool['connect'];
   }
 
-  /** Whether PostgreSQL has refused a connection lately. */
+  /** Whether PostgreSQL recently refused a connection. */
   get isShort(): boolean {
     return performance.now() - this.#refusedAt < smallerMs;
   }
@@ -71,13 +74,13 @@ export class PoolShare {
       this.#shrink(error as Error);
       if (performance.now() >= deadline) return callback(error, undefined, release);
       const again = (): void => this.#connect(connect, deadline, callback);
-      // With others in use, the pool lets it wait for one of them.
+      // If other connections are in use, the pool queues the retry until one is free.
       if (this.#pool.totalCount > 0) again();
       else setTimeout(again, pauseMs);
     });
   }
 
-  /** Gives connections back to the server while there are more than the pool may have now. */
+  /** Closes released connections while the pool is above its current maximum. */
   #trimming(release: Release): Release {
     return (destroy) => release(destroy ?? (this.#pool.totalCount > this.#pool.options.max || undefined));
   }
@@ -88,17 +91,13 @@ export class PoolShare {
     this.#refusedAt = performance.now();
     clearTimeout(this.#growing);
     this.#growing = setTimeout(() => this.#grow(), smallerMs).unref();
-    this.#warnOfShortage(
-      `PostgreSQL has no further connection for this node (${error.message}), so queries of history wait`,
-    );
+    this.#warnOfShortage(`PostgreSQL refused a new connection (${error.message}), so history queries are queuing`);
   }
 
   #warnOfShortage(what: string): void {
     if (performance.now() - this.#toldAt < toldEveryMs) return;
     this.#toldAt = performance.now();
-    this.warn(
-      `${what}: raise max_connections of PostgreSQL or DATABASE_POOL_MAX, whichever is too low for all its nodes`,
-    );
+    this.warn(`${what}: raise PostgreSQL's max_connections or DATABASE_POOL_MAX, whichever is too low`);
   }
 
   #grow(): void {

@@ -9,8 +9,8 @@ interface Column {
 }
 
 /**
- * Reverts the newest migration and resolves with its name. Refuses to drop anything that contains a value: then the
- * cluster uses what is new, and no older build could continue with it anyway.
+ * Reverts the latest migration and returns its name. Refuses to drop a column that contains data: the cluster is then
+ * already using the new schema, and an older build could not continue from it anyway.
  */
 export async function revertMigration(dataSource: DataSource, waitMs = 60_000): Promise<string> {
   return changingSchema(dataSource, waitMs, async (executor, runner) => {
@@ -18,11 +18,11 @@ export async function revertMigration(dataSource: DataSource, waitMs = 60_000): 
     const [newest] = (await runner.hasTable('migrations'))
       ? ((await runner.query('SELECT name FROM migrations ORDER BY id DESC LIMIT 1')) as { name: string }[])
       : [];
-    if (!newest) throw new DatabaseError('This database has no migration that could be reverted.');
+    if (!newest) throw new DatabaseError('This database has no migration to revert.');
     const { name } = newest;
     const migration = runner.connection.migrations.find((known) => (known.name ?? known.constructor.name) === name);
     if (!migration) {
-      throw new DatabaseError(`The migration ${name} is of a newer build than this one. Revert it with that build.`);
+      throw new DatabaseError(`The migration ${name} belongs to a newer build. Use that build to revert it.`);
     }
     for (const dropped of await findDroppedColumns(migration, runner)) await refuseFilled(dropped, name, runner);
     await executor.undoLastMigration();
@@ -34,7 +34,7 @@ async function refuseInUse(runner: QueryRunner): Promise<void> {
   const nodes = (await runner.query(
     `SELECT 1 FROM pg_stat_activity WHERE datname = current_database() AND application_name = 'config-guardian persister'`,
   )) as readonly unknown[];
-  if (nodes.length > 0) throw new DatabaseError('A node works with this database. Stop it first.');
+  if (nodes.length > 0) throw new DatabaseError('A node is using this database. Stop it first.');
 }
 
 async function findDroppedColumns(migration: MigrationInterface, runner: QueryRunner): Promise<readonly Column[]> {
@@ -49,7 +49,7 @@ async function findDroppedColumns(migration: MigrationInterface, runner: QueryRu
   }
 }
 
-/** Without `raft_meta`, in which the node records its position: missing values there are written again. */
+/** Excludes `raft_meta`, where the node records its position: missing values there are rewritten. */
 const columns = (runner: QueryRunner): Promise<readonly Column[]> =>
   runner.query(`SELECT table_name AS "table", column_name AS "column" FROM information_schema.columns
     WHERE table_schema = current_schema() AND table_name <> 'raft_meta' ORDER BY 1, 2`) as Promise<readonly Column[]>;
@@ -60,7 +60,7 @@ async function refuseFilled({ table, column }: Column, migration: string, runner
   )) as readonly unknown[];
   if (filled.length === 0) return;
   throw new DatabaseError(
-    `To revert ${migration} would delete what ${table}.${column} holds. Nothing was changed. What the cluster has used ` +
-      'is not taken back: the way back is a backup of before the upgrade (docs/operate/upgrade.md).',
+    `Reverting ${migration} would delete the data in ${table}.${column}. Nothing was changed. To downgrade a ` +
+      'cluster that has used the new schema, restore a backup from before the upgrade (docs/operate/upgrade.md).',
   );
 }

@@ -39,7 +39,7 @@ describe('runMigrations', () => {
     comments: await dataSource.query<object[]>(comments),
   });
 
-  it('goes up, down to nothing, and up to the very same schema', async () => {
+  it('produces the same schema after migrating up, fully down, and up again', async () => {
     expect(await runMigrations(dataSource)).toHaveLength(migrations.length);
     const first = await catalogs();
     for (const _ of migrations) await dataSource.undoLastMigration();
@@ -54,20 +54,20 @@ describe('runMigrations', () => {
     expect(first.comments.length).toBeGreaterThan(40);
   });
 
-  it('says where room is needed when the disk is full', async () => {
+  it('says where to free up space when the disk is full', async () => {
     const fill = `DO $$ BEGIN RAISE disk_full USING MESSAGE = 'could not extend file "base/1/2"'; END $$`;
     await expect(changingSchema(dataSource, 1_000, (_executor, runner) => runner.query(fill))).rejects.toThrow(
-      /^The disk of the database is full: could not extend file "base\/1\/2"\. Make room there \(in DATA_DIR, /,
+      /^The database's disk is full: could not extend file "base\/1\/2"\. Free up space \(in DATA_DIR, /,
     );
   });
 
-  it('says what its user needs where only the owner of the database may make tables', async () => {
+  it('names the required privileges when the user cannot create tables', async () => {
     const guest = `guest_of_${database.name}`;
     await dataSource.query(`REVOKE CREATE ON SCHEMA public FROM PUBLIC; CREATE ROLE ${guest} LOGIN`);
     const asGuest = await openedDataSource(database.url.replace(/\/\/[^@]*@/, `//${guest}@`));
     try {
       await expect(runMigrations(asGuest)).rejects.toThrow(
-        /^The user in DATABASE_URL may not make tables there: permission denied for schema public\. Make it the owner/,
+        /^The user in DATABASE_URL is not allowed to create tables: permission denied for schema public\. Make it the owner/,
       );
     } finally {
       await asGuest.destroy();
@@ -75,13 +75,13 @@ describe('runMigrations', () => {
     }
   });
 
-  it('makes the schema that the entities describe', async () => {
+  it('creates the schema that the entities describe', async () => {
     await runMigrations(dataSource);
     const { upQueries } = await dataSource.driver.createSchemaBuilder().log();
     expect(upQueries.map(({ query }) => query)).toEqual([]);
   });
 
-  it('checks every unique and foreign key at the end of the transaction, and has none on history', async () => {
+  it('defers all unique and foreign key constraints, and puts none on history tables', async () => {
     await runMigrations(dataSource);
     const { constraints: found } = await catalogs();
     const keys = found.filter(({ contype }) => contype === 'u' || contype === 'f');
@@ -91,7 +91,7 @@ describe('runMigrations', () => {
     expect(keys.filter(({ table }) => history.includes(table))).toEqual([]);
   });
 
-  it('lets the database generate nothing', async () => {
+  it('creates no defaults, generated columns or triggers', async () => {
     await runMigrations(dataSource);
     const found = await dataSource.query<{ what: string }[]>(`
       SELECT table_name || '.' || column_name AS what FROM information_schema.columns
@@ -100,22 +100,22 @@ describe('runMigrations', () => {
     expect(found).toEqual([]);
   });
 
-  it('may be started by several at once', async () => {
+  it('is safe to run concurrently', async () => {
     const other = await openedDataSource(database.url);
     const done = await Promise.all([runMigrations(dataSource), runMigrations(other), runMigrations(dataSource)]);
     await other.destroy();
     expect(done.map(({ length }) => length).sort()).toEqual([0, 0, migrations.length]);
   });
 
-  it('says so when another holds the lock for too long', async () => {
+  it('fails with an explanation when another process holds the lock too long', async () => {
     const runner = dataSource.createQueryRunner();
     await runner.query('SELECT pg_advisory_lock(7205759403)');
-    await expect(runMigrations(dataSource, 150)).rejects.toThrow(/Another process has been changing the schema/);
+    await expect(runMigrations(dataSource, 150)).rejects.toThrow(/Another process has been migrating/);
     await runner.query('SELECT pg_advisory_unlock_all()');
     await runner.release();
   });
 
-  it('starts on a database that a newer build has migrated, and leaves what that added', async () => {
+  it('accepts a database migrated by a newer build, and keeps its additions', async () => {
     await runMigrations(dataSource);
     await dataSource.query('ALTER TABLE configs ADD COLUMN team text');
     await dataSource.query(
@@ -123,29 +123,27 @@ describe('runMigrations', () => {
     );
     expect(await runMigrations(dataSource)).toEqual([]);
     expect(await dataSource.query(`SELECT count(team)::int AS teams FROM configs`)).toEqual([{ teams: 0 }]);
-    await expect(revertMigration(dataSource)).rejects.toThrow(
-      'FromTheFuture9999999999999 is of a newer build than this one',
-    );
+    await expect(revertMigration(dataSource)).rejects.toThrow('FromTheFuture9999999999999 belongs to a newer build');
   });
 
-  it('are reverted one by one, while nothing is lost by it', async () => {
+  it('reverts migrations one by one, as long as no data is lost', async () => {
     await runMigrations(dataSource);
     await dataSource.query(
       `INSERT INTO former_clusters VALUES ('former', 'restored', 1, 2, 3, now(), null, now(), null)`,
     );
     for (const { name } of [...migrations].reverse()) {
       if (name.startsWith('AddFormerClusters')) {
-        const refused = /would delete what former_clusters\.\w+ holds\. Nothing was changed/;
+        const refused = /would delete the data in former_clusters\.\w+\. Nothing was changed/;
         await expect(revertMigration(dataSource)).rejects.toThrow(refused);
         await dataSource.query('DELETE FROM former_clusters');
       }
       expect(await revertMigration(dataSource)).toBe(name);
     }
-    await expect(revertMigration(dataSource)).rejects.toThrow('no migration that could be reverted');
+    await expect(revertMigration(dataSource)).rejects.toThrow('no migration to revert');
     expect(await runMigrations(dataSource)).toHaveLength(migrations.length);
   });
 
-  it('knows every file in migrations/, in the order of their names', () => {
+  it('loads every file in migrations/, in name order', () => {
     const files = readdirSync(join(__dirname, '../../../../migrations'))
       .filter((name) => name.endsWith('.ts'))
       .sort();

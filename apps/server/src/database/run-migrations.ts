@@ -6,19 +6,19 @@ import { DatabaseError, openDatabase } from './open-database';
 import { settingsAfterBegin } from './session-settings';
 import { errorText } from './transient-error';
 
-/** An arbitrary number for the advisory lock, which nothing else uses in this database. */
+/** An arbitrary advisory lock key that nothing else in this database uses. */
 const migrationLock = 7_205_759_403;
 const pollMs = 100;
 const diskFull = '53100';
 /**
- * Since PostgreSQL 15 only the owner of a database may create tables in it (42501). 3F000: no schema of the search path
- * exists.
+ * 42501: since PostgreSQL 15, only a database's owner may create tables in it by default. 3F000: no schema in the
+ * search path exists.
  */
 const withoutRight: ReadonlySet<unknown> = new Set(['42501', '3F000']);
 
 /**
- * Migrates the schema to this build. Migrations of newer builds may have run before: what they add stays empty until
- * the cluster runs at a version that this build refuses (docs/operate/upgrade.md).
+ * Migrates the schema to this build. Newer builds may already have run their migrations; what they added stays empty
+ * until the cluster moves to a version that this build rejects (docs/operate/upgrade.md).
  */
 export async function runMigrations(dataSource: DataSource, waitMs = 60_000): Promise<readonly string[]> {
   return changingSchema(dataSource, waitMs, async (executor) => {
@@ -28,8 +28,8 @@ export async function runMigrations(dataSource: DataSource, waitMs = 60_000): Pr
 }
 
 /**
- * Only one process migrates at a time. It uses its own connection without a time limit for statements, because an index
- * over a large table takes long.
+ * Runs a schema change under a lock, so that only one process migrates at a time. Uses a dedicated connection without a
+ * statement timeout, because indexing a large table can take a long time.
  */
 export async function changingSchema<Result>(
   dataSource: DataSource,
@@ -43,8 +43,8 @@ export async function changingSchema<Result>(
   try {
     const runner = own.createQueryRunner();
     const client = (await runner.connect()) as object;
-    // All in one transaction: behind a pooler, the next transaction may run in another session, without the lock and
-    // the settings.
+    // Use a single transaction: behind a pooler, the next one may run in another session, without the lock and the
+    // settings.
     await runner.startTransaction();
     await runner.query(settingsAfterBegin(client));
     await runner.query('SET LOCAL statement_timeout = 0');
@@ -58,22 +58,22 @@ export async function changingSchema<Result>(
     if (withoutRight.has(code)) throw notAllowed(error);
     throw code === diskFull ? withoutRoom(error) : error;
   } finally {
-    await own.destroy(); // ends the transaction, and with it the lock
+    await own.destroy(); // Ends the transaction, which releases the lock.
   }
 }
 
 function notAllowed(error: unknown): DatabaseError {
   return new DatabaseError(
-    `The user in DATABASE_URL may not make tables there: ${errorText(error)}. Make it the owner of the database, or give it ` +
-      'the right with "GRANT USAGE, CREATE ON SCHEMA public TO ...", then start this node again.',
+    `The user in DATABASE_URL is not allowed to create tables: ${errorText(error)}. Make it the owner of the ` +
+      'database, or run "GRANT USAGE, CREATE ON SCHEMA public TO ...", then restart this node.',
     error,
   );
 }
 
 function withoutRoom(error: unknown): DatabaseError {
   return new DatabaseError(
-    `The disk of the database is full: ${errorText(error)}. Make room there (in DATA_DIR, unless DATABASE_URL names another ` +
-      'server), then start this node again.',
+    `The database's disk is full: ${errorText(error)}. Free up space (in DATA_DIR, unless DATABASE_URL is set), ` +
+      'then restart this node.',
     error,
   );
 }
@@ -86,8 +86,8 @@ async function lockMigrations(runner: QueryRunner, waitMs: number): Promise<void
     if (found?.locked) return;
     if (Date.now() >= deadline) {
       throw new DatabaseError(
-        `Another process has been changing the schema of this database for more than ${waitMs / 1000} s. ` +
-          'Wait until it has finished, then start this node again.',
+        `Another process has been migrating this database for more than ${waitMs / 1000} s. Wait for it to ` +
+          'finish, then restart this node.',
       );
     }
   }

@@ -12,7 +12,7 @@ import { migrations } from './migrations';
 import { openDatabase } from './open-database';
 import { runMigrations } from './run-migrations';
 
-/** Longer than the defaults and the node's own limit allow a statement to take. */
+/** Takes longer than both the database's default and the node's statement timeout. */
 class SlowMigration9999999999999 {
   up(runner: QueryRunner): Promise<unknown> {
     return runner.query('SELECT pg_sleep(0.7)');
@@ -24,7 +24,7 @@ const withASlowOne = ({ options }: DataSource): DataSource =>
 const shown = `SELECT current_setting('statement_timeout') AS statement, current_setting('transaction_timeout') AS transaction,
   current_setting('default_transaction_isolation') AS isolation, now() AS now`;
 
-describe('a database with defaults of its own', () => {
+describe('a database with non-standard defaults', () => {
   let database: TestDatabase;
   let dataSource: DataSource;
   beforeAll(async () => {
@@ -37,11 +37,11 @@ describe('a database with defaults of its own', () => {
     await database.drop();
   });
 
-  it('is migrated, however long that takes', async () => {
+  it('is migrated without a statement timeout', async () => {
     expect(await runMigrations(withASlowOne(dataSource))).toHaveLength(migrations.length + 1);
   });
 
-  it('cancels nothing, and tells times that can be read', async () => {
+  it("uses the node's timeouts, isolation level and date format", async () => {
     const session = await DatabaseSession.open(dataSource, 'test');
     try {
       const ours = { statement: '600ms', transaction: '0', isolation: 'read committed' };
@@ -53,7 +53,7 @@ describe('a database with defaults of its own', () => {
         expect(Math.abs(Date.now() - Number(row?.now))).toBeLessThan(60_000);
       }
       await session.query('BEGIN');
-      // Together longer than the defaults allow, and each far from the node's own limit.
+      // The total exceeds the database's default limit, while each statement stays well within the node's.
       for (let part = 0; part < 6; part += 1) await session.query('SELECT pg_sleep(0.1)');
       await session.query('COMMIT');
     } finally {
@@ -68,7 +68,7 @@ describeUnless(withoutPgBouncer, 'behind PgBouncer', () => {
     ['transaction', 'kept', false],
     ['transaction', 'new', true],
   ])(
-    'in %s mode a database with defaults of its own is migrated, once, in %s sessions',
+    'in %s mode, migrates a database with non-standard defaults exactly once (%s sessions)',
     async (mode, _which, isNew) => {
       const database = await createTestDatabase();
       await setDefaults(database);
@@ -76,7 +76,7 @@ describeUnless(withoutPgBouncer, 'behind PgBouncer', () => {
       const dataSource = await openedDataSource(bouncer.url, { statementTimeoutMs: 600 });
       try {
         expect(await runMigrations(withASlowOne(dataSource))).toHaveLength(migrations.length + 1);
-        // What was left behind in a session of the pooler would hold this up.
+        // A lock left behind in a pooled session would block this.
         for (const _start of [1, 2, 3]) expect(await runMigrations(withASlowOne(dataSource), 500)).toEqual([]);
       } finally {
         await dataSource.destroy();
@@ -86,13 +86,13 @@ describeUnless(withoutPgBouncer, 'behind PgBouncer', () => {
     },
   );
 
-  it('in statement mode a node says at once what it needs', async () => {
+  it('in statement mode, fails immediately with advice', async () => {
     const database = await createTestDatabase();
     const bouncer = await PgBouncer.before(database.url, 'statement');
     const dataSource = await openedDataSource(bouncer.url);
     try {
       const said =
-        /The pooler at 127\.0\.0\.1:\d+\/test_\w+ allows no transactions.*set pool_mode to transaction or session/;
+        /The pooler at 127\.0\.0\.1:\d+\/test_\w+ does not allow transactions.*set pool_mode to transaction or session/;
       await expect(openDatabase(dataSource, { waitMs: 60_000 })).rejects.toThrow(said);
     } finally {
       await dataSource.destroy();

@@ -2,14 +2,14 @@ import type { ClientBase } from 'pg';
 
 type Settings = Readonly<Record<string, string>>;
 
-/** The settings that a transaction depends on. */
+/** The settings that transactions rely on. */
 const ofTransactions = (statementTimeoutMs: number): Settings => ({
   statement_timeout: String(statementTimeoutMs),
   idle_in_transaction_session_timeout: String(statementTimeoutMs),
   // Since PostgreSQL 17.
   transaction_timeout: '0',
   lock_timeout: '0',
-  // Since PostgreSQL 18. With it, a query that compares two indexes of a table would read the rows of that table.
+  // Since PostgreSQL 18. If enabled, a query that compares two indexes of a table would read the table's rows.
   enable_self_join_elimination: 'off',
   // The only format that the driver parses.
   DateStyle: 'ISO, MDY',
@@ -22,17 +22,17 @@ const ofSessions: Settings = {
   default_transaction_read_only: 'off',
 };
 
-/** The settings of each connection, as statements for one transaction. */
+/** For each connection, the SET LOCAL statements that apply its settings to one transaction. */
 const settled = new WeakMap<object, string>();
 
 /**
- * Settings for each new connection, whatever the defaults of its role or database are. They are sent as a statement,
- * because a pooler refuses them as startup parameters.
+ * Applies our settings to a new connection, overriding the defaults of its role and database. They are sent as a query,
+ * because poolers reject them as startup parameters.
  */
 export async function settleSession(client: Pick<ClientBase, 'query'>, statementTimeoutMs: number): Promise<void> {
   const inside = ofTransactions(statementTimeoutMs);
   const wanted = Object.entries({ ...inside, ...ofSessions }).map(([name, value]) => `('${name}', '${value}')`);
-  // An older server does not know all of them.
+  // Skip settings that an older server does not know.
   const { rows } = await client.query<{ name: string }>(
     `SELECT name, set_config(name, value, false) FROM (VALUES ${wanted.join(', ')}) AS wanted (name, value)
       WHERE current_setting(name, true) IS NOT NULL`,
@@ -44,8 +44,8 @@ export async function settleSession(client: Pick<ClientBase, 'query'>, statement
 const toWrite = 'ISOLATION LEVEL READ COMMITTED, READ WRITE';
 
 /**
- * For a text that begins a transaction: the same text with our settings in it, in the same message. A pooler may run
- * the transaction in a session that it has opened since, and that one has the defaults of its role.
+ * If the SQL starts with BEGIN, adds our settings to the same message. A pooler may run the transaction in a newly
+ * opened session that still has its role's defaults.
  */
 export const withSettings = (client: object, text: string): string =>
   text.replace(
@@ -53,6 +53,6 @@ export const withSettings = (client: object, text: string): string =>
     (_begin, mode?: string) => `BEGIN${mode ?? ` ${toWrite}`}; ${settled.get(client) ?? ''}`,
   );
 
-/** The same for a transaction that other code has begun, before its first query. */
+/** The same settings for a transaction that other code has begun. Run this before its first query. */
 export const settingsAfterBegin = (client: object): string =>
   `SET TRANSACTION ${toWrite}; ${settled.get(client) ?? ''}`;

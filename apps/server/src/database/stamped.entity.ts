@@ -1,7 +1,7 @@
 import { Column } from 'typeorm';
 import { safeInteger, timestamp } from './columns';
 
-/** Who changed a row, when, and at which log index. The values come from the log entry and not from the database. */
+/** Who changed a row, when, and at which log index. The values come from the log entry, not from the database. */
 export abstract class StampedEntity {
   @Column({ ...safeInteger, name: 'mod_index', comment: 'Log index of the last change.' })
   readonly modIndex: number;

@@ -4,12 +4,12 @@ const waitingCommits = `SELECT 1 FROM pg_stat_activity
   WHERE datname = current_database() AND usename = current_user AND wait_event = 'SyncRep' LIMIT 1`;
 
 /**
- * Whether commits wait for a synchronous standby. Then PostgreSQL answers every query, also that of an operator who looks, and
- * yet acknowledges no change.
+ * Whether commits are blocked on a synchronous standby. In that state PostgreSQL looks healthy, because it still serves
+ * queries, but it acknowledges no writes.
  */
 export const commitsWaitForStandby = (dataSource: Pick<DataSource, 'transaction'>): Promise<boolean> =>
   dataSource.transaction(async (transaction) => {
-    // The role that logged in may act as another one, which sees nothing of its connections.
+    // The login role may have switched to another role, which cannot see the login role's sessions.
     await transaction.query('SET LOCAL ROLE NONE');
     return (await transaction.query<readonly unknown[]>(waitingCommits)).length > 0;
   });

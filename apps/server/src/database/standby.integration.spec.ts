@@ -19,9 +19,9 @@ describe('a database with a standby', () => {
   };
 
   it.each([
-    ['a role without other rights', 'guardian'],
-    ['one that acts as another, as after a change of its password', 'guardian_b'],
-  ])('tells when commits wait for it, to %s', async (_who, role) => {
+    ['an unprivileged role', 'guardian'],
+    ['a role that switches to another, as after a password rotation', 'guardian_b'],
+  ])('reports commits blocked on the standby to %s', async (_who, role) => {
     if (role !== 'guardian') {
       await pair.primary.query(`CREATE ROLE ${role} LOGIN IN ROLE guardian`);
       await pair.primary.query(`ALTER ROLE ${role} SET role = guardian`);
@@ -31,21 +31,21 @@ describe('a database with a standby', () => {
     await pair.standby.kill();
     const url = `postgresql://${role}@${pair.primary.address}/guardian`;
     const written = queryOnce(url, `CREATE TABLE of_${role} (id int)`);
-    await eventually('it is told', () => commitsWaitForStandby(dataSource));
+    await eventually('the blocked commit is detected', () => commitsWaitForStandby(dataSource));
     await pair.complete();
     await written;
     expect(await commitsWaitForStandby(dataSource)).toBe(false);
     await dataSource.destroy();
   });
 
-  it('is no place to start a node at: it gives up in time, and says what to name', async () => {
+  it('times out with advice when DATABASE_URL points at the standby', async () => {
     const { address } = pair.standby;
     await expect(openDatabase(dataSourceOf(address), { waitMs: 100 })).rejects.toThrow(
-      `For 0.1 s, ${address}/guardian is a standby, which takes no writes. Name the primary in DATABASE_URL`,
+      `After 0.1 s, ${address}/guardian is a read-only standby. Point DATABASE_URL at the primary`,
     );
   });
 
-  it('is waited for until it is promoted', async () => {
+  it('waits for the standby to be promoted', async () => {
     const dataSource = dataSourceOf(pair.standby.address);
     const reasons: string[] = [];
     let promoted: Promise<unknown> | undefined;
@@ -56,7 +56,7 @@ describe('a database with a standby', () => {
         promoted ??= pair.failOver();
       },
     });
-    expect(reasons[0]).toMatch(/is a standby/);
+    expect(reasons[0]).toMatch(/is a read-only standby/);
     await expect(dataSource.query('CREATE TABLE taken (id int)')).resolves.toBeDefined();
     await promoted;
     await dataSource.destroy();

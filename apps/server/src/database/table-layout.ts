@@ -3,18 +3,18 @@ import type { DataSource, EntityMetadata, ValueTransformer } from 'typeorm';
 export interface LayoutColumn {
   readonly property: string;
   readonly name: string;
-  /** The name of the type in PostgreSQL, without precision. */
+  /** The PostgreSQL type name, without precision. */
   readonly type: string;
   readonly nullable: boolean;
   readonly primary: boolean;
   /** Whether the column is part of an index that cannot hold long values. */
   readonly indexed: boolean;
-  /** From the value in a row to a parameter, and from the driver's value to the value in a row. */
+  /** Converters from an entity value to a query parameter, and from a driver value to an entity value. */
   readonly toDatabase: ((value: unknown) => unknown) | undefined;
   readonly toRow: ((value: unknown) => unknown) | undefined;
 }
 
-/** A table as its entity describes it: all that is needed to write and to read rows set by set. */
+/** A table as its entity describes it, with everything needed to read and write rows in bulk. */
 export interface TableLayout {
   readonly name: string;
   readonly columns: readonly LayoutColumn[];
@@ -29,7 +29,7 @@ export function layoutOf(dataSource: DataSource, entity: new () => object): Tabl
   const columns = metadata.columns.map((column): LayoutColumn => {
     const type = dataSource.driver.normalizeType(column).replace('timestamp with time zone', 'timestamptz');
     if (!postgresTypes.has(type) || column.isArray) {
-      throw new Error(`column ${metadata.tableName}.${column.databaseName} has a type that rows cannot have: ${type}`);
+      throw new Error(`column ${metadata.tableName}.${column.databaseName} has an unsupported type: ${type}`);
     }
     const transformer = single(column.transformer, column.databaseName);
     return {
@@ -48,11 +48,11 @@ export function layoutOf(dataSource: DataSource, entity: new () => object): Tabl
 
 export const quote = (name: string): string => `"${name.replaceAll('"', '""')}"`;
 
-/** `SELECT` list that names the columns as the rows' properties are named. */
+/** Builds a `SELECT` list that aliases each column to its property name. */
 export const selectList = (layout: TableLayout): string =>
   layout.columns.map(({ name, property }) => `${quote(name)} AS ${quote(property)}`).join(', ');
 
-/** Converts a row from the driver, in place, into a plain row of the state. */
+/** Returns a function that converts a driver row, in place, into a plain state row. */
 export function rowReader(layout: TableLayout): (record: Record<string, unknown>) => object {
   const transformed = layout.columns.flatMap(({ property, toRow }) => (toRow ? [{ property, toRow }] : []));
   return (record) => {
@@ -69,7 +69,7 @@ function single(
   return transformer;
 }
 
-/** Ignores indexes that only a migration can define: they store pieces of a value, however long it is. */
+/** Ignores indexes defined only in migrations: they index fragments of a value, so its length does not matter. */
 function indexedProperties(metadata: EntityMetadata): ReadonlySet<string> {
   const sets = [
     metadata.primaryColumns,

@@ -1,21 +1,21 @@
 import { isNativeError } from 'node:util/types';
 
-/** SQLSTATEs, or classes of them, after which the same statements may succeed on another try. */
+/** SQLSTATE codes and classes after which a retry may succeed. */
 const transientStates: readonly string[] = [
   '08', // connection exceptions
   '53', // insufficient resources: too many connections, disk full, out of memory
-  '57', // operator intervention: shutdown, crash, starting up, cancelled by a time limit
+  '57', // operator intervention: shutdown, crash, starting up, statement timeout
   '40001', // serialization failure
   '40P01', // deadlock detected
   '55P03', // lock not available
   '55006', // object in use
-  '25P03', // idle in transaction for too long
-  '25P04', // in one transaction for too long
+  '25P03', // idle-in-transaction timeout
+  '25P04', // transaction timeout
   '25006', // read only: a standby that is about to be promoted
-  '58030', // input or output error
+  '58030', // I/O error
 ];
 
-/** Exceptions to these classes, which only the operator can resolve: the database was dropped. */
+/** Permanent errors within those classes: the database was dropped. */
 const lastingStates: readonly string[] = ['57P04'];
 
 const transientSystemErrors: ReadonlySet<string> = new Set([
@@ -34,7 +34,7 @@ const transientSystemErrors: ReadonlySet<string> = new Set([
   'EMFILE',
 ]);
 
-/** Errors of the driver that can only be recognised by their text. */
+/** Driver errors that have no code. */
 const transientMessages =
   /^(Connection terminated|timeout expired|timeout exceeded when trying to connect|Query read timeout|Client has encountered a connection error|Client was closed)/;
 
@@ -43,27 +43,27 @@ const codeOf = (error: Error): string => ('code' in error && typeof error.code =
 const attemptsOf = (error: Error): readonly unknown[] =>
   'errors' in error && Array.isArray(error.errors) ? error.errors : [];
 
-/** Whether the same statements may succeed later without anybody's help. */
+/** Whether a retry may succeed without operator intervention. */
 export function isTransient(error: unknown): boolean {
   if (!isNativeError(error)) return false;
-  // A host with several addresses: each was tried.
+  // A host with several addresses produces one error per address.
   const attempts = attemptsOf(error);
   if (attempts.length > 0) return attempts.every(isTransient);
   const code = codeOf(error);
   if (lastingStates.includes(code)) return false;
-  // A file that the URL names, such as the certificate of an authority.
+  // A missing file named in the URL, such as a CA certificate, is permanent.
   if ('syscall' in error && error.syscall === 'open') return false;
   if (transientSystemErrors.has(code)) return true;
   if (/^[0-9A-Z]{5}$/.test(code)) return transientStates.some((state) => code.startsWith(state));
   return transientMessages.test(error.message);
 }
 
-/** Whether the server itself returned an error, as opposed to being unreachable, starting or stopping. */
+/** Whether a running server returned the error, as opposed to being unreachable, starting or shutting down. */
 export function isAnswer(error: unknown): boolean {
   return isNativeError(error) && /^(40|55|57014|25P0[34])/.test(codeOf(error));
 }
 
-/** The message, without the password of a URL that it may contain. */
+/** Returns the error's message, with any password in a URL redacted. */
 export function errorText(error: unknown): string {
   const first = isNativeError(error) && error.message === '' ? (attemptsOf(error)[0] ?? error) : error;
   const text = isNativeError(first) ? first.message : String(first);

@@ -16,10 +16,11 @@ export class HealthController {
   @Get('health')
   @ApiOperation({
     operationId: 'getHealth',
-    summary: 'Whether the process lives',
-    description: 'Looks at nothing but itself: a node without a database or a leader lives and need not be restarted.',
+    summary: 'Check liveness',
+    description:
+      'Checks only that the process responds. A node without a database or a leader is still alive and does not need a restart.',
   })
-  @ApiResponse({ status: 200, type: LiveDto, description: 'It answers.' })
+  @ApiResponse({ status: 200, type: LiveDto, description: 'The process is alive.' })
   live(@Res() response: Response) {
     response.set(uncached).json({ status: 'ok' } satisfies LiveDto);
   }
@@ -27,9 +28,10 @@ export class HealthController {
   @Get('ready')
   @ApiOperation({
     operationId: 'getReadiness',
-    summary: 'Whether the node should get traffic',
+    summary: 'Check readiness',
     description:
-      'Its database answers, it is in touch with its cluster, and it has applied what was committed when it started.',
+      'A node is ready for traffic when its database is reachable, it is in contact with its cluster, and it has ' +
+      'applied everything that was committed before it started.',
   })
   @ApiResponse({ status: 200, type: ReadinessDto, description: 'Ready.' })
   @ApiResponse({ status: 503, type: ReadinessDto, description: 'Not ready; the checks say why.' })

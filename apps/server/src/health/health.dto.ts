@@ -9,7 +9,7 @@ export class CheckDto {
   @ApiProperty({ enum: ['ok', 'unavailable'] })
   readonly status: 'ok' | 'unavailable';
 
-  @ApiProperty({ example: 'PostgreSQL answers.' })
+  @ApiProperty({ example: 'PostgreSQL is reachable.' })
   readonly detail: string;
 }
 
@@ -17,20 +17,23 @@ export class ChecksDto {
   @ApiProperty({
     type: CheckDto,
     description:
-      "This node's PostgreSQL answers. With `CONSENSUS=database`: the one that all replicas share has confirmed the state within the last 10 s.",
+      "This node's PostgreSQL is reachable. With `CONSENSUS=database`: the shared database has confirmed the " +
+      'state within the last 10 s.',
   })
   readonly database: CheckDto;
 
   @ApiProperty({
     type: CheckDto,
     description:
-      'The node is in touch with its cluster. With `CONSENSUS=raft`: a leader is known. With `CONSENSUS=database` the replicas agree by their shared PostgreSQL, so this fails together with `database`; the leader, who only does common chores, may be away.',
+      'The node is in contact with its cluster. With `CONSENSUS=raft`: a leader is known. With ' +
+      '`CONSENSUS=database`, replicas coordinate through PostgreSQL, so this check fails together with ' +
+      '`database`; it does not require a leader, which only runs background tasks.',
   })
   readonly raft: CheckDto;
 
   @ApiProperty({
     type: CheckDto,
-    description: 'Applied what was committed before the start, and since then no more than 10 s behind the leader.',
+    description: 'The node has applied everything committed before it started, and is at most 10 s behind the leader.',
   })
   readonly applied: CheckDto;
 
@@ -44,7 +47,7 @@ export class ChecksDto {
   @ApiProperty({
     type: CheckDto,
     required: false,
-    description: 'With REDIS_URL: Redis answers. The node is ready without it.',
+    description: 'Redis is reachable. Present only with REDIS_URL, and does not affect readiness.',
   })
   readonly redis?: CheckDto;
 }

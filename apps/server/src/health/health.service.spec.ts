@@ -65,7 +65,7 @@ const statuses = async (health: HealthService) => {
 };
 const allWell = { status: 'ok', database: 'ok', raft: 'ok', applied: 'ok' };
 
-/** What the file system of DATA_DIR has left. */
+/** Mocks the free space on DATA_DIR's file system. */
 const leave = (bytes: number) =>
   jest.spyOn(fs, 'statfs').mockResolvedValue({ bavail: bytes / 4096, bsize: 4096 } as StatsFs);
 
@@ -85,33 +85,33 @@ describe('readiness', () => {
     });
   });
 
-  it('names a disk that is nearly full, from which PostgreSQL still answers, or answers no more', async () => {
+  it('reports a nearly full disk, whether or not PostgreSQL is reachable', async () => {
     leave(40 * 1024 ** 2);
-    const full = 'DATA_DIR has only 40 MiB left: make room, because the node ends when it cannot write its log.';
+    const full = 'DATA_DIR has only 40 MiB left. Free up space: the node exits when it cannot write its log.';
     const detailOf = async (...given: Parameters<typeof aHealthService>) =>
       (await aHealthService(...given).health.readiness()).checks.database;
-    expect(await detailOf()).toEqual({ status: 'ok', detail: `PostgreSQL answers. ${full}` });
+    expect(await detailOf()).toEqual({ status: 'ok', detail: `PostgreSQL is reachable. ${full}` });
     const refusal = () => Promise.reject(new Error('No space left on device'));
     expect(await detailOf({}, refusal)).toEqual({
       status: 'unavailable',
-      detail: `PostgreSQL does not answer. ${full}`,
+      detail: `PostgreSQL is not responding. ${full}`,
     });
     expect((await detailOf({ isStarted: false })).detail).toBe(`The node is starting. ${full}`);
   });
 
   it.each([false, true])(
-    'says that history waits for connections, and stays ready; shared: %s',
+    'reports a connection shortage but stays ready (shared database: %s)',
     async (sharesDatabase) => {
       const { health } = aHealthService({ lacksConnections: true, sharesDatabase });
       const { status, checks } = await health.readiness();
       expect([status, checks.database.detail]).toEqual([
         'ok',
-        expect.stringContaining('has no further connection for this node, so history is slow'),
+        expect.stringContaining('it is out of connections, so history queries are slow'),
       ]);
     },
   );
 
-  it('names the lack of connections when it has none at all', async () => {
+  it('reports the connection shortage when it has no connection at all', async () => {
     const refused = Object.assign(new Error('sorry, too many clients already'), { code: '53300' });
     const { health } = aHealthService({}, () => Promise.reject(refused));
     const { checks } = await health.readiness();
@@ -121,20 +121,20 @@ describe('readiness', () => {
     });
   });
 
-  it('is given when database, leader and state are there', async () => {
+  it('passes when the database, leader and state are available', async () => {
     const { health } = aHealthService();
     expect(await statuses(health)).toEqual(allWell);
   });
 
-  it('names the database that does not answer, without its words', async () => {
+  it('reports an unreachable database without revealing its error', async () => {
     const { health } = aHealthService({}, () => Promise.reject(new Error('connect to 10.0.0.1 as admin refused')));
     const { status, checks } = await health.readiness();
     expect(status).toBe('unavailable');
-    expect(checks.database).toEqual({ status: 'unavailable', detail: 'PostgreSQL does not answer.' });
+    expect(checks.database).toEqual({ status: 'unavailable', detail: 'PostgreSQL is not responding.' });
     expect(checks.raft.status).toBe('ok');
   });
 
-  it('does not wait for a database that hangs, and asks it once', async () => {
+  it('times out on a hung database, and shares one query among probes', async () => {
     let asked = 0;
     const { health } = aHealthService({}, () => {
       asked += 1;
@@ -146,14 +146,14 @@ describe('readiness', () => {
     expect(asked).toBe(1);
   });
 
-  it('asks the database anew each time', async () => {
-    const answers = [Promise.reject(new Error('away')), Promise.resolve([])];
+  it('queries the database again for each probe', async () => {
+    const answers = [Promise.reject(new Error('down')), Promise.resolve([])];
     const { health } = aHealthService({}, () => answers.shift() ?? Promise.resolve([]));
     expect(await statuses(health)).toEqual({ ...allWell, status: 'unavailable', database: 'unavailable' });
     expect(await statuses(health)).toEqual(allWell);
   });
 
-  it('needs a leader', async () => {
+  it('requires a leader', async () => {
     const { health } = aHealthService({ leaderId: null, wasConfirmed: false });
     expect(await statuses(health)).toEqual({
       status: 'unavailable',
@@ -163,52 +163,62 @@ describe('readiness', () => {
     });
   });
 
-  it('needs what was committed before the start, and after that follows the lag', async () => {
+  it('requires catching up after startup, and then a bounded lag', async () => {
     const { health, now } = aHealthService({ applied: 5, wasConfirmed: false, ageMs: Infinity });
     const isBehind = { ...allWell, status: 'unavailable', applied: 'unavailable' };
     const detail = async () => (await health.readiness()).checks.applied.detail;
     expect(await statuses(health)).toEqual(isBehind);
-    expect(await detail()).toBe('Applied up to 5; more was committed before the start.');
+    expect(await detail()).toBe('Applied up to index 5; still catching up after startup.');
     Object.assign(now, { applied: 7, commitIndex: 9, wasConfirmed: true, ageMs: 9_000 });
     expect(await statuses(health)).toEqual(allWell);
     now.ageMs = 12_300;
     expect(await statuses(health)).toEqual(isBehind);
-    expect(await detail()).toBe('Applied up to 7, 12 s behind node-1.');
-    // Who has no leader to be behind of lacks that.
+    expect(await detail()).toBe('Applied up to index 7, 12 s behind node-1.');
+    // Without a leader, only the raft check fails.
     now.leaderId = null;
     expect(await statuses(health)).toEqual({ ...allWell, status: 'unavailable', raft: 'unavailable' });
   });
 
-  it('needs the shared database, without which replicas cannot agree', async () => {
+  it('requires the shared database, which replicas need to coordinate', async () => {
     const { health, now } = aHealthService({ sharesDatabase: true, leaderId: null, ageMs: 9_000 });
     expect(await statuses(health)).toEqual(allWell);
     now.ageMs = 12_300;
     expect(await statuses(health)).toEqual({
       ...allWell,
-      ...{ status: 'unavailable', database: 'unavailable', raft: 'unavailable' },
+      status: 'unavailable',
+      database: 'unavailable',
+      raft: 'unavailable',
     });
   });
 
   it.each([
-    ['commits wait for a standby', () => Promise.resolve([{}]), /^PostgreSQL answers, but its commits have waited for/],
-    ['no commit waits', () => Promise.resolve([]), /^PostgreSQL has confirmed nothing/],
-    ['it refuses', () => Promise.reject(new Error('connect to 10.0.0.1 refused')), /^PostgreSQL has confirmed nothing/],
-    ['it hangs', () => new Promise(() => undefined), /^PostgreSQL has confirmed nothing/],
-  ])('tells why the shared database confirms nothing when %s', async (_case, query, reason) => {
+    [
+      'commits wait for a standby',
+      () => Promise.resolve([{}]),
+      /^PostgreSQL is reachable, but commits have been waiting for/,
+    ],
+    ['no commit waits', () => Promise.resolve([]), /^PostgreSQL has not confirmed the state/],
+    [
+      'it refuses connections',
+      () => Promise.reject(new Error('connect to 10.0.0.1 refused')),
+      /^PostgreSQL has not confirmed the state/,
+    ],
+    ['it hangs', () => new Promise(() => undefined), /^PostgreSQL has not confirmed the state/],
+  ])('explains why the shared database is not confirming the state when %s', async (_case, query, reason) => {
     const { health } = aHealthService({ sharesDatabase: true, ageMs: 12_300 }, query);
     const { checks } = await health.readiness();
     expect(checks.database.detail).toMatch(reason);
     expect(checks.raft.detail).toMatch(reason);
-    // Nobody has what this replica lacks.
+    // No other replica is ahead of this one.
     expect(checks.applied.status).toBe('ok');
   });
 
-  it('needs somebody who can log in', async () => {
+  it('requires at least one user', async () => {
     const { health } = aHealthService({ users: 0 });
     expect(await statuses(health)).toEqual({ ...allWell, status: 'unavailable', applied: 'unavailable' });
   });
 
-  it('is not given while the node starts', async () => {
+  it('fails while the node is starting', async () => {
     const { health } = aHealthService({ isStarted: false, reason: 'The node is starting: waiting for node-2.' });
     const { checks } = await health.readiness();
     expect(checks.raft.detail).toBe('The node is starting: waiting for node-2.');
@@ -227,7 +237,7 @@ describe('Redis', () => {
     return (await aHealthService({}, undefined, redis).health.readiness()) as unknown;
   };
 
-  it('is named when there is one', async () => {
+  it('is reported only when it is configured', async () => {
     expect(await readinessWith(() => Promise.resolve('PONG'))).toMatchObject({
       status: 'ok',
       checks: { redis: { status: 'ok' } },
@@ -235,7 +245,7 @@ describe('Redis', () => {
     expect((await aHealthService().health.readiness()).checks).not.toHaveProperty('redis');
   });
 
-  it('is asked once for all who ask at the same time, and anew afterwards', async () => {
+  it('gets one ping for concurrent probes, and a new one afterwards', async () => {
     let asked = 0;
     const run = async () => void (await Promise.resolve(++asked));
     const { health } = aHealthService({}, undefined, { limits: { run } as unknown as RedisConnections['limits'] });
@@ -245,29 +255,29 @@ describe('Redis', () => {
     expect(asked).toBe(2);
   });
 
-  it('makes no node unready, and its words are not shown', async () => {
+  it('does not affect readiness, and its errors are not revealed', async () => {
     const found = await readinessWith(() => Promise.reject(new Error('redis://user:secret@away')));
     expect(found).toMatchObject({ status: 'ok', checks: { redis: { status: 'unavailable' } } });
     expect(JSON.stringify(found)).not.toMatch(/secret|10\.0\.0\.1/);
   });
 });
 
-describe('checked', () => {
-  it('tells what the check tells', async () => {
-    expect(await runCheck(1_000, () => 'well')).toEqual({ status: 'ok', detail: 'well' });
+describe('runCheck', () => {
+  it("returns the check's detail", async () => {
+    expect(await runCheck(1_000, () => 'fine')).toEqual({ status: 'ok', detail: 'fine' });
   });
 
-  it('tells why something is unavailable, and nothing of other errors', async () => {
-    const unavailable = () => Promise.reject(new Unavailable('away'));
-    expect(await runCheck(1_000, unavailable)).toEqual({ status: 'unavailable', detail: 'away' });
+  it('reports the message of an UnavailableError and hides other errors', async () => {
+    const unavailable = () => Promise.reject(new Unavailable('down'));
+    expect(await runCheck(1_000, unavailable)).toEqual({ status: 'unavailable', detail: 'down' });
     const bug = () => {
       throw new TypeError('secret');
     };
     expect(await runCheck(1_000, bug)).toEqual({ status: 'unavailable', detail: 'The check failed.' });
   });
 
-  it('gives up in time', async () => {
+  it('times out', async () => {
     const { status, detail } = await runCheck(1, () => new Promise<string>(() => undefined));
-    expect({ status, detail }).toEqual({ status: 'unavailable', detail: 'No answer within 1 ms.' });
+    expect({ status, detail }).toEqual({ status: 'unavailable', detail: 'No response within 1 ms.' });
   });
 });

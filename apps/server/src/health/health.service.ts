@@ -13,16 +13,19 @@ import { users } from '../users/users.table';
 import type { ReadinessDto, CheckDto } from './health.dto';
 import { Deadline, beforeDeadline } from '../common/deadline';
 
-/** Shorter than the default time-outs of orchestrators. */
+/** Shorter than the default probe timeouts of orchestrators. */
 const checkTimeoutMs = 800;
 /**
- * A node confirms its state many times a second. One that has not done so for this long is behind, and other nodes answer
- * better.
+ * A node confirms its state many times a second. One that has not done so for this long is lagging, and other nodes
+ * should take its traffic.
  */
 const mostBehindMs = 10_000;
-/** For the reason why a shared database confirms nothing: half of the time of a check, which tells the rest without it. */
+/**
+ * The time allowed for diagnosing an unresponsive shared database: half a check, so that the check can still report
+ * without it.
+ */
 const reasonTimeoutMs = checkTimeoutMs / 2;
-/** The log and PostgreSQL take 16 MiB at a time, and PostgreSQL may take several. */
+/** The log and PostgreSQL each allocate 16 MiB at a time, and PostgreSQL may allocate several segments. */
 const leastRoomBytes = 64 * 1024 ** 2;
 
 @Injectable()
@@ -50,10 +53,11 @@ export class HealthService {
     const checks = { database, raft, applied };
     const { status: keyStatus, detail, isExcluded } = this.keys.own;
     const encryption: CheckDto = { status: keyStatus === 'ok' ? 'ok' : 'unavailable', detail };
-    // A key problem only counts if other nodes serve better. Otherwise a lost key would take down every config.
+    // A key problem counts only if other nodes have the right keys. Otherwise a lost key would take every config
+    // offline.
     const hasUsableKeys = keyStatus !== 'unknown' && !isExcluded;
     const isReady = hasUsableKeys && Object.values(checks).every(({ status }) => status === 'ok');
-    // Redis does not count, because no answer needs it.
+    // Redis does not affect readiness, because no request depends on it.
     return { status: isReady ? 'ok' : 'unavailable', checks: { ...checks, encryption, ...(redis && { redis }) } };
   }
 
@@ -61,62 +65,66 @@ export class HealthService {
     if (this.node.isStarted && this.node.sharesDatabase) return this.#requireConfirmed();
     const full = await this.#describeFullDisk();
     if (!this.node.isStarted) throw new Unavailable(`The node is starting.${full}`);
-    // Shared, so that probes of a database that hangs do not take one connection each.
+    // Share the query, so that probes of a hung database do not each take a connection.
     this.#query ??= this.database.dataSource.query('SELECT 1').finally(() => (this.#query = undefined));
     try {
       await this.#query;
     } catch (error) {
-      throw new Unavailable(`${lackOfConnections(error) ?? 'PostgreSQL does not answer.'}${full}`);
+      throw new Unavailable(`${lackOfConnections(error) ?? 'PostgreSQL is not responding.'}${full}`);
     }
-    return `PostgreSQL answers${this.#shortage}.${full}`;
+    return `PostgreSQL is reachable${this.#shortage}.${full}`;
   }
 
-  /** PostgreSQL goes on answering from a full disk, and the node until it has to write. Empty while there is room. */
+  /**
+   * Returns a warning if the disk is nearly full, otherwise an empty string. Both PostgreSQL and the node look healthy
+   * on a full disk until they have to write.
+   */
   async #describeFullDisk(): Promise<string> {
     const found = await statfs(this.environment.dataDir).catch(() => undefined);
     const free = found ? found.bavail * found.bsize : Infinity;
     return free < leastRoomBytes
-      ? ` DATA_DIR has only ${Math.floor(free / 1024 ** 2)} MiB left: make room, because the node ends when it cannot write its log.`
+      ? ` DATA_DIR has only ${Math.floor(free / 1024 ** 2)} MiB left. Free up space: the node exits when it cannot ` +
+          'write its log.'
       : '';
   }
 
-  /** Other nodes would get no more connections either, so this one stays ready. */
+  /** Other nodes could not get more connections either, so this one stays ready. */
   get #shortage(): string {
-    return this.database.lacksConnections ? ', but has no further connection for this node, so history is slow' : '';
+    return this.database.lacksConnections ? ', but it is out of connections, so history queries are slow' : '';
   }
 
   async #redis(): Promise<string> {
-    // Shared too: anybody may call this, and many pings would compete with the request limits for the connection.
+    // Share the ping: this endpoint is public, and many pings would compete with rate limiting for the connection.
     this.#ping ??= this.redis.limits?.run((client) => client.ping()).finally(() => (this.#ping = undefined));
     try {
       await this.#ping;
     } catch {
-      // The error may contain the address, and anybody may read this.
-      throw new Unavailable('Redis is away, the log says why: limits of requests are those of this node alone.');
+      // Hide the error: it may contain the address, and this endpoint is public.
+      throw new Unavailable('Redis is unavailable (see the log), so this node enforces rate limits on its own.');
     }
-    return 'Redis answers.';
+    return 'Redis is reachable.';
   }
 
   /**
-   * All replicas lose a shared database in the same moment, and none answers better than this one. So a failover makes
-   * none unready, unless it takes long.
+   * All replicas lose a shared database at the same moment, so no other replica could serve better. A failover
+   * therefore makes them unready only if it takes a long time.
    */
   async #requireConfirmed(): Promise<string> {
     const { ageMs } = this.node.barrier;
     if (ageMs <= mostBehindMs) return `PostgreSQL confirmed the state ${Math.round(ageMs)} ms ago${this.#shortage}.`;
     throw new Unavailable(
       (await this.#waitsForStandby())
-        ? 'PostgreSQL answers, but its commits have waited for a synchronous standby for more than 10 s.'
-        : 'PostgreSQL has confirmed nothing for more than 10 s.',
+        ? 'PostgreSQL is reachable, but commits have been waiting for a synchronous standby for more than 10 s.'
+        : 'PostgreSQL has not confirmed the state for more than 10 s.',
     );
   }
 
-  /** False too when PostgreSQL does not answer. */
+  /** Also false if PostgreSQL does not respond. */
   async #waitsForStandby(): Promise<boolean> {
-    // Shared, as the query above.
+    // Shared among concurrent probes, like the query above.
     this.#reason ??= commitsWaitForStandby(this.database.dataSource).finally(() => (this.#reason = undefined));
     const late = (): never => {
-      throw new Unavailable('PostgreSQL does not answer.');
+      throw new Unavailable('PostgreSQL is not responding.');
     };
     return beforeDeadline(Deadline.after(reasonTimeoutMs), this.#reason, late).catch(() => false);
   }
@@ -125,12 +133,12 @@ export class HealthService {
     if (this.serving.reason !== null) throw new Unavailable(this.serving.reason);
     const { leaderId, role, term } = this.node.log.status();
     if (this.node.sharesDatabase) {
-      // Replicas agree by their database: without it each is alone, as a node without a majority is.
+      // Replicas coordinate through the database. Without it, each is isolated, like a node without a quorum.
       await this.#requireConfirmed();
-      return `${leaderId ?? 'Nobody'} does the leader's duties in term ${term}; this replica is a ${role}.`;
+      return `${leaderId ?? 'No replica'} runs the leader's tasks in term ${term}; this replica is a ${role}.`;
     }
     if (leaderId === null) throw new Unavailable(`No leader is known in term ${term}.`);
-    return `${leaderId} leads in term ${term}; this node is a ${role}.`;
+    return `${leaderId} is the leader in term ${term}; this node is a ${role}.`;
   }
 
   #checkApplied(): string {
@@ -138,15 +146,16 @@ export class HealthService {
     const { leaderId, commitIndex } = this.node.log.status();
     const { wasConfirmed, ageMs } = this.node.barrier;
     const appliedIndex = this.node.applied.value;
-    // The first confirmation after a start covers what this node has missed.
-    if (!wasConfirmed && leaderId === null) throw new Unavailable('No leader has told the commit index yet.');
-    if (!wasConfirmed) throw new Unavailable(`Applied up to ${appliedIndex}; more was committed before the start.`);
-    // Replicas that share a database have no leader to be behind of.
+    // The first confirmation after startup covers everything that this node missed.
+    if (!wasConfirmed && leaderId === null)
+      throw new Unavailable('The commit index is not known yet, because there is no leader.');
+    if (!wasConfirmed) throw new Unavailable(`Applied up to index ${appliedIndex}; still catching up after startup.`);
+    // Replicas that share a database do not replicate from a leader.
     if (leaderId !== null && !this.node.sharesDatabase && ageMs > mostBehindMs)
-      throw new Unavailable(`Applied up to ${appliedIndex}, ${Math.round(ageMs / 1000)} s behind ${leaderId}.`);
+      throw new Unavailable(`Applied up to index ${appliedIndex}, ${Math.round(ageMs / 1000)} s behind ${leaderId}.`);
     if (this.node.machine.state.of(users).size === 0)
-      throw new Unavailable('The first administrator is not there yet.');
-    return `Applied up to ${appliedIndex}, committed up to ${commitIndex}.`;
+      throw new Unavailable('The first administrator has not been created yet.');
+    return `Applied up to index ${appliedIndex}; committed up to index ${commitIndex}.`;
   }
 
   #requireStarted(): void {
@@ -154,18 +163,16 @@ export class HealthService {
   }
 }
 
-/** Why something is not available, in words that may be shown to anybody. */
+/** A failed check whose message is safe to show to any caller. */
 export class Unavailable extends Error {}
 
-/**
- * Returns the result of a check, or why there was none in time. Checks run independently, and none can break the response.
- */
+/** Runs a check with a timeout. Never throws, so one check cannot break the response. */
 export async function runCheck(timeoutMs: number, check: () => string | Promise<string>): Promise<CheckDto> {
   const late = (): never => {
-    throw new Unavailable(`No answer within ${timeoutMs} ms.`);
+    throw new Unavailable(`No response within ${timeoutMs} ms.`);
   };
   try {
-    // In a promise, so that a synchronous exception is a result of the check too.
+    // Run it inside a promise, so that a synchronous exception also becomes a result.
     const detail = await beforeDeadline(Deadline.after(timeoutMs), Promise.resolve().then(check), late);
     return { status: 'ok', detail };
   } catch (error) {

@@ -13,7 +13,9 @@ import { RequestLimits } from './request-limits';
 
 type Handler = (request: IncomingMessage, response: ServerResponse) => void;
 
-/** Monitoring calls these every few seconds, perhaps from the address of a proxy that all clients share. */
+/**
+ * Exempt, because monitoring calls these every few seconds, possibly through a proxy whose address all clients share.
+ */
 const probes = /^\/(?:health|ready|metrics)(?:\?|$)/;
 
 /** Limits the requests per minute from each address, on all routes. */
@@ -21,7 +23,7 @@ const probes = /^\/(?:health|ready|metrics)(?:\?|$)/;
 export class AddressLimit {
   readonly #limit: RequestLimit | undefined;
   readonly #addressOf: (request: IncomingMessage) => string;
-  /** Addresses are personal data, so Redis gets other names for them. */
+  /** IP addresses are personal data, so Redis only sees pseudonyms. */
   readonly #nameOf: (network: string) => string;
   readonly #refused = new WeakMap<IncomingMessage, Allowance>();
 
@@ -32,7 +34,9 @@ export class AddressLimit {
     this.#addressOf = clientAddresses(trustProxy);
   }
 
-  /** Wraps all handlers. Requests beyond the limit go to `routes`, where `refusals` answers them. */
+  /**
+   * Wraps the outermost handler. Requests over the limit go to `routes`, where `rejectionMiddleware` responds to them.
+   */
   before(handler: Handler, routes: Handler): Handler {
     const limit = this.#limit;
     if (!limit) return handler;
@@ -49,7 +53,7 @@ export class AddressLimit {
     };
   }
 
-  /** Answers requests beyond the limit. Must run after CORS, so that pages of other origins can read the reason. */
+  /** Rejects requests over the limit. Must run after CORS, so that cross-origin pages can read the error. */
   refusals(): RequestHandler {
     return (request, response, next) => {
       const allowance = this.#refused.get(request);

@@ -3,11 +3,11 @@ import { FailureLimit } from './failure-limit';
 
 const aLimit = () => new FailureLimit(new RateLimiterMemory({ points: 2, duration: 900 }));
 
-describe('a limit of failures', () => {
+describe('FailureLimit', () => {
   beforeEach(() => jest.useFakeTimers({ doNotFake: ['nextTick', 'setImmediate', 'queueMicrotask'] }));
   afterEach(() => jest.useRealTimers());
 
-  it('refuses a key that has had its failures, says for how long, and leaves others alone', async () => {
+  it('rejects a key with too many failures, with a retry delay, and allows other keys', async () => {
     const limit = aLimit();
     await limit.count('ada');
     await expect(limit.refuseExhausted('ada')).resolves.toBeUndefined();
@@ -19,7 +19,7 @@ describe('a limit of failures', () => {
     await expect(limit.count('bob')).resolves.toBeUndefined();
   });
 
-  it('opens again when the window is over', async () => {
+  it('allows the key again after the window', async () => {
     const limit = aLimit();
     await limit.count('ada');
     await limit.count('ada');
@@ -28,7 +28,7 @@ describe('a limit of failures', () => {
     await expect(limit.count('ada')).resolves.toBeUndefined();
   });
 
-  it('forgives one failure or all', async () => {
+  it('can forgive one failure or clear all', async () => {
     const limit = aLimit();
     await limit.count('ada');
     await limit.count('ada');
@@ -41,7 +41,7 @@ describe('a limit of failures', () => {
     await expect(limit.refuseExhausted('ada')).resolves.toBeUndefined();
   });
 
-  it('is divided among the nodes while none of them knows what the others count', async () => {
+  it('divides the limit among the nodes when they count separately', async () => {
     const limit = new FailureLimit(new RateLimiterMemory({ points: 10, duration: 900 }), undefined, () => 3);
     for (let n = 0; n < 3; n++) await limit.count('ada');
     await limit.forgive('ada');
@@ -50,7 +50,7 @@ describe('a limit of failures', () => {
     await expect(limit.refuseExhausted('ada')).rejects.toMatchObject({ code: 'rate-limited' });
   });
 
-  it('is whole where all count together', async () => {
+  it('applies the full limit when the nodes share a counter', async () => {
     const shared = {
       counter: new RateLimiterMemory({ points: 10, duration: 900 }),
       nameOf: (key: string) => `private ${key}`,

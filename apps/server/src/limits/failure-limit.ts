@@ -4,34 +4,34 @@ import { reject } from '../common/problems/rejected';
 import { seconds } from './rate-limited';
 import type { RedisConnections } from '../redis/redis-connections';
 
-/** A shared counter of several nodes, and the circuit in front of it. */
+/** A counter shared by all nodes, and the circuit breaker that guards it. */
 export interface SharedFailures {
   readonly counter: RateLimiterAbstract;
-  /** Accounts and addresses are private, so the counter gets other names for them. */
+  /** Pseudonymizes keys, because accounts and addresses are personal data. */
   readonly nameOf: (key: string) => string;
   readonly run: <Result>(call: () => Promise<Result>) => Promise<Result>;
 }
 
 /**
- * Counts the failures of each key (an account, a network) within a window and refuses more than the limit: on this
- * node, and over all nodes while the shared counter works.
+ * Limits the failures per key (an account or a network) within a window. Counts on this node, and across all nodes
+ * while the shared counter is available.
  */
 export class FailureLimit {
   constructor(
     private readonly own: RateLimiterAbstract,
     private readonly shared?: SharedFailures,
-    /** The number of nodes that share the limit while the shared counter is unavailable. */
+    /** The number of nodes to divide the limit among while the shared counter is unavailable. */
     private readonly nodes: () => number = () => 1,
   ) {}
 
-  /** Rejects `rate-limited` when the key has used up its failures. Does not count. */
+  /** Throws `rate-limited` if the key has reached its limit. Does not count a failure. */
   async refuseExhausted(key: string): Promise<void> {
     const { points } = this.own;
     for (const now of [await this.own.get(key), await this.#ofAll(key, (counter, name) => counter.get(name))])
       if (now && now.consumedPoints >= points && now.msBeforeNext > 0) refuse(now);
   }
 
-  /** Counts a failure; rejects `rate-limited` when it is one too many. */
+  /** Counts a failure, and throws `rate-limited` if it exceeds the limit. */
   async count(key: string): Promise<void> {
     const here = await outcome(this.own.consume(key));
     if (here.consumedPoints > this.own.points) refuse(here);
@@ -43,21 +43,19 @@ export class FailureLimit {
     if (weighed.consumedPoints > this.own.points) refuse(weighed);
   }
 
-  /** Takes one failure back. */
+  /** Removes one failure. */
   async forgive(key: string): Promise<void> {
     const everywhere = await this.#ofAll(key, (counter, name) => counter.reward(name));
     await this.own.reward(key, everywhere ? 1 : this.nodes());
   }
 
-  /** Takes all failures back. */
+  /** Removes all failures. */
   async clear(key: string): Promise<void> {
     await this.own.delete(key);
     await this.#ofAll(key, (counter, name) => counter.delete(name));
   }
 
-  /**
-   * Undefined if the shared counter is unavailable: then this node decides alone.
-   */
+  /** Calls the shared counter. Returns undefined if it is unavailable, in which case this node decides alone. */
   async #ofAll<Result>(
     key: string,
     ask: (counter: RateLimiterAbstract, name: string) => Promise<Result>,
@@ -80,15 +78,18 @@ function refuse({ msBeforeNext }: RateLimiterRes): never {
 }
 
 export interface FailureLimitOptions {
-  /** The name of the limit, part of its keys in Redis. */
+  /** The limit's name, used in its Redis keys. */
   readonly name: string;
   readonly failures: number;
   readonly windowSeconds: number;
-  /** The number of nodes, if the limit applies to all together even while the shared counter is unavailable. */
+  /**
+   * Returns the number of nodes. Set it if the limit must hold cluster-wide even while the shared counter is
+   * unavailable.
+   */
   readonly nodes?: () => number;
 }
 
-/** Creates failure limits, shared between the nodes if there is a Redis. */
+/** Creates failure limits, shared among the nodes if Redis is configured. */
 export class FailureLimits {
   constructor(
     private readonly redis: Pick<RedisConnections, 'limits'> = { limits: undefined },

@@ -1,13 +1,13 @@
-/** An IPv4 address as one of IPv6, with dots or without. */
+/** An IPv4-mapped IPv6 address, in dotted or hexadecimal form. */
 const ofIpv4 = /^(?:0{0,4}:)*:?ffff:(?:(\d{1,3}(?:\.\d{1,3}){3})|([\da-f]{1,4}):([\da-f]{1,4}))$/;
 
-/** Some proxies add the port of the client to X-Forwarded-For, which differs for each connection. */
+/** Some proxies include the client's port in X-Forwarded-For, and it differs for each connection. */
 const withoutPort = (address: string): string =>
   /^\[([^\]]*)\](?::\d+)?$/.exec(address)?.[1] ?? address.replace(/^([^:]+):\d+$/, '$1');
 
 /**
- * The network that an address stands for in a limit: an IPv4 address itself, of an IPv6 address the /64, because one
- * customer holds 2^64 addresses of it.
+ * Returns the rate-limit key for an address: an IPv4 address itself, or an IPv6 address's /64, because one customer
+ * usually controls the whole /64.
  */
 export function networkOf(address: string): string {
   const plain = withoutPort(address.toLowerCase()).replace(/%.*$/, '');

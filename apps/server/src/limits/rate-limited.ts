@@ -2,13 +2,16 @@ import type { ServerResponse } from 'node:http';
 import { Rejected } from '../common/problems/rejected';
 import type { Allowance } from './request-limit';
 
-/** At least 1, because clients wait for this time. */
+/** Rounds up to at least 1, because clients use it as a retry delay. */
 export const seconds = (ms: number): number => Math.max(1, Math.ceil(ms / 1000));
 
 export const rateLimited = (resetMs: number): Rejected =>
-  new Rejected('rate-limited', { detail: 'Too many requests in this minute.', retryAfterSeconds: seconds(resetMs) });
+  new Rejected('rate-limited', {
+    detail: 'The per-minute rate limit was exceeded.',
+    retryAfterSeconds: seconds(resetMs),
+  });
 
-/** The names that clients know from the IETF draft, in its form of one header for each number. */
+/** The RateLimit headers of the IETF draft, in the widely supported form with one header per value. */
 export const allowanceHeaders = ({ limit, used, resetMs }: Omit<Allowance, 'isAllowed'>) =>
   [
     ['RateLimit-Limit', String(limit)],

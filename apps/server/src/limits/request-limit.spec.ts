@@ -5,22 +5,22 @@ import type { SharedWindow, SharedWindows, NewRequests } from './shared-windows'
 
 const windowMs = 60_000;
 
-/** What Redis does, with a door that can be shut. */
+/** An in-memory stand-in for Redis that can be made unavailable. */
 class OneForAll implements SharedWindows {
   isUsable = true;
-  isThere = true;
+  isReachable = true;
   adds = 0;
   readonly totals = new Map<string, number>();
 
-  /** Until it was told of so many requests of Ada. */
+  /** Waits until the counter for "ada" reaches `count`. */
   async knows(count: number): Promise<void> {
-    await eventually(`${count} requests are told`, () => (this.totals.get('ada') ?? 0) >= count);
+    await eventually(`${count} requests are reported`, () => (this.totals.get('ada') ?? 0) >= count);
   }
 
   async add(counts: ReadonlyMap<string, NewRequests>): Promise<ReadonlyMap<string, SharedWindow>> {
     this.adds += 1;
     await new Promise((resolve) => setImmediate(resolve));
-    if (!this.isThere) throw new Error('away');
+    if (!this.isReachable) throw new Error('unavailable');
     for (const [key, { count }] of counts) this.totals.set(key, (this.totals.get(key) ?? 0) + count);
     return new Map([...counts.keys()].map((key) => [key, { total: this.totals.get(key) ?? 0, resetMs: windowMs }]));
   }
@@ -31,8 +31,8 @@ const allowed = async (limit: RequestLimit, key: string, times: number): Promise
   return found.filter(({ isAllowed }) => isAllowed).length;
 };
 
-describe('a limit of requests', () => {
-  it('refuses the one too many of a key, says for how long, and leaves other keys alone', async () => {
+describe('RequestLimit', () => {
+  it('rejects a request over the limit, with a reset time, and allows other keys', async () => {
     const limit = new RequestLimit({ requests: 2, windowMs });
     expect(await allowed(limit, 'ada', 2)).toBe(2);
     const refused = await limit.consume('ada');
@@ -41,7 +41,7 @@ describe('a limit of requests', () => {
     expect(await limit.consume('bob')).toMatchObject({ isAllowed: true, used: 1 });
   });
 
-  it('begins anew when the window is over', async () => {
+  it('resets when the window ends', async () => {
     jest.useFakeTimers({ doNotFake: ['nextTick', 'setImmediate', 'queueMicrotask'] });
     const limit = new RequestLimit({ requests: 1, windowMs });
     expect(await allowed(limit, 'ada', 2)).toBe(1);
@@ -50,16 +50,16 @@ describe('a limit of requests', () => {
     jest.useRealTimers();
   });
 
-  it('is none without a number', () => {
+  it('is disabled when no limit is configured', () => {
     expect(new RequestLimits().aMinute('user', null)).toBeUndefined();
   });
 });
 
-describe('a limit that nodes share', () => {
+describe('a limit shared among nodes', () => {
   const requests = 200;
   const slice = requests / 20;
 
-  it.each([1, 2, 3, 5])('of %i nodes is overrun by a slice for each at most', async (nodes) => {
+  it.each([1, 2, 3, 5])('with %i nodes, is exceeded by at most one slice per node', async (nodes) => {
     const shared = new OneForAll();
     const limits = Array.from({ length: nodes }, () => new RequestLimit({ requests, windowMs, shared }));
     const passed = await Promise.all(limits.map((limit) => allowed(limit, 'ada', requests + 50)));
@@ -68,8 +68,8 @@ describe('a limit that nodes share', () => {
     expect(total).toBeLessThanOrEqual(requests + nodes * slice);
   });
 
-  it('asks once for many requests, and answers most without waiting', async () => {
-    // What is told after a while, however few, would come on top where the machine is slow.
+  it('batches its calls to Redis, and decides without waiting', async () => {
+    // Freeze timers: on a slow machine, the periodic flush would add calls.
     jest.useFakeTimers({ doNotFake: ['nextTick', 'setImmediate', 'queueMicrotask', 'performance'] });
     const shared = new OneForAll();
     const limit = new RequestLimit({ requests: 2_000, windowMs, shared });
@@ -85,7 +85,7 @@ describe('a limit that nodes share', () => {
     expect(waited).toBe(0);
   });
 
-  it('knows what others have used, small as the limit may be', async () => {
+  it("accounts for other nodes' usage, even with a small limit", async () => {
     const shared = new OneForAll();
     const [one, other] = [1, 2].map(() => new RequestLimit({ requests: 5, windowMs, shared }));
     expect(await allowed(one!, 'ada', 10)).toBe(5);
@@ -93,18 +93,18 @@ describe('a limit that nodes share', () => {
     expect(await allowed(other!, 'ada', 10)).toBe(1);
   });
 
-  it('counts by itself while nobody can be asked, and tells it all afterwards', async () => {
+  it('counts locally while Redis is unavailable, and reports the counts afterwards', async () => {
     const shared = new OneForAll();
     const limit = new RequestLimit({ requests, windowMs, shared });
-    Object.assign(shared, { isUsable: false, isThere: false });
+    Object.assign(shared, { isUsable: false, isReachable: false });
     expect(await allowed(limit, 'ada', requests - slice)).toBe(requests - slice);
     expect(shared.totals.get('ada')).toBeUndefined();
-    Object.assign(shared, { isUsable: true, isThere: true });
+    Object.assign(shared, { isUsable: true, isReachable: true });
     expect(await allowed(limit, 'ada', 100)).toBe(slice);
     await shared.knows(requests);
   });
 
-  it('answers those who wait beyond the end of their window', async () => {
+  it('resolves requests that are still waiting when their window ends', async () => {
     const shared = new OneForAll();
     const limit = new RequestLimit({ requests: 20, windowMs: 1, shared });
     for (let n = 0; n < 50; n += 1) {
@@ -114,7 +114,7 @@ describe('a limit that nodes share', () => {
     }
   });
 
-  it('lets nobody wait for ever for one that does not answer', async () => {
+  it('falls back to local counting when Redis times out', async () => {
     const shared: SharedWindows = { isUsable: true, add: () => new Promise((_, fail) => setTimeout(fail, 60)) };
     const limit = new RequestLimit({ requests: 20, windowMs, shared });
     expect(await allowed(limit, 'ada', 30)).toBe(20);

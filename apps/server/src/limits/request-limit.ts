@@ -1,7 +1,7 @@
 import { LRUCache } from 'lru-cache';
 import type { SharedWindow, SharedWindows } from './shared-windows';
 
-/** Whether a request may pass, and the state of its key in the current window. */
+/** Whether a request is allowed, and its key's usage in the current window. */
 export interface Allowance {
   readonly isAllowed: boolean;
   readonly limit: number;
@@ -9,16 +9,16 @@ export interface Allowance {
   readonly resetMs: number;
 }
 
-/** The count of one key until the window ends. */
+/** One key's request count in the current window. */
 interface Window {
   endsAt: number;
-  /** The count of all nodes in the last answer of Redis. */
+  /** The cluster-wide count in the last reply from Redis. */
   shared: number;
-  /** Sent to Redis, but not answered yet. */
+  /** Sent to Redis and awaiting a reply. */
   telling: number;
-  /** Not sent to Redis yet, or not answered: Redis may have received it all the same. */
+  /** Not yet sent to Redis, or sent without getting a reply, in which case Redis may still have received it. */
   untold: number;
-  /** Identifies the unanswered counts, so that Redis adds them only once if they are sent again. */
+  /** Identifies the unacknowledged counts, so that Redis adds them only once if they are resent. */
   since: number;
 }
 
@@ -27,27 +27,27 @@ type Waiting = (allowance: Allowance) => void;
 export interface RequestLimitOptions {
   readonly requests: number;
   readonly windowMs: number;
-  /** Undefined: this node counts alone. */
+  /** If undefined, this node counts alone. */
   readonly shared?: SharedWindows;
 }
 
 const mostKeys = 100_000;
 const mostTold = 500;
-/** After this time at the latest, new counts are sent to Redis. */
+/** The maximum delay before new counts are sent to Redis. */
 const tellAfterMs = 200;
-/** The limit is divided into this many slices. A node may use one before the others know of it. */
+/** The limit is divided into this many slices. A node may use one slice before syncing with Redis. */
 const slices = 20;
 
 /**
- * Limits the requests of each key within a window. Each node counts at once and synchronises with Redis in the
- * background, which returns the count of all nodes. A request waits for Redis only if this node has used a whole slice
- * (a twentieth of the limit) since the last answer. So n nodes let through at most n slices more than the limit while
- * Redis answers, and the limit each while it does not.
+ * Limits the requests per key within a window. Each node counts locally and syncs with Redis in the background to learn
+ * the cluster-wide count. A request waits for Redis only if this node has used a whole slice (5% of the limit) since
+ * the last reply. So n nodes exceed the limit by at most n slices while Redis is available, and each allows the full
+ * limit while it is not.
  */
 export class RequestLimit {
   readonly #windows = new LRUCache<string, Window>({ max: mostKeys });
   readonly #untold = new Set<string>();
-  /** Requests that wait for an answer of Redis. */
+  /** Requests that are waiting for a reply from Redis. */
   readonly #waiting = new Map<string, Waiting[]>();
   readonly #slice: number;
   #telling: Promise<void> | undefined;
@@ -59,15 +59,15 @@ export class RequestLimit {
     this.#slice = Math.max(1, Math.floor(options.requests / slices));
   }
 
-  /** Counts a request, unless it is one too many. */
+  /** Counts a request unless it exceeds the limit. */
   consume(key: string): Allowance | Promise<Allowance> {
     const window = this.#windowOf(key);
     return this.#mustAsk(window) ? this.#consumeShared(key) : this.#count(key, window);
   }
 
   /**
-   * Counts the request without waiting for Redis. Undefined, and not counted, if it would have to wait or exceeds the
-   * limit.
+   * Counts the request without waiting for Redis. Returns undefined, and counts nothing, if it would have to wait or
+   * exceeds the limit.
    */
   consumeNow(key: string): Allowance | undefined {
     const window = this.#windowOf(key);
@@ -118,7 +118,7 @@ export class RequestLimit {
 
   #sendCountsLater(key: string, { untold }: Window): void {
     this.#untold.add(key);
-    // Half a slice early, so that the answer usually arrives before a request has to wait.
+    // Sync at half a slice, so that the reply usually arrives before a request has to wait.
     if (2 * untold >= this.#slice) this.#sendCountsSoon();
     this.#timer ??= setTimeout(() => void this.#sendCounts(), tellAfterMs).unref();
   }
@@ -129,7 +129,7 @@ export class RequestLimit {
     setImmediate(() => void this.#sendCounts());
   }
 
-  /** Never rejects. Counts that could not be sent are kept for the next time. */
+  /** Never rejects. Counts that could not be sent are kept for the next attempt. */
   #sendCounts(): Promise<void> {
     this.#isTurnAhead = false;
     this.#telling ??= this.#sendCountsNow().finally(() => {
@@ -141,7 +141,7 @@ export class RequestLimit {
     return this.#telling;
   }
 
-  /** Whether a request waits, or soon would, for counts that were not sent yet. */
+  /** Whether a request is waiting, or soon will be, for unsent counts. */
   get #isAwaited(): boolean {
     if (this.#waiting.size > 0) return true;
     if (!this.options.shared?.isUsable) return false;
@@ -167,7 +167,7 @@ export class RequestLimit {
     window.telling = 0;
     window.since = ++this.#lastSince;
     window.endsAt = performance.now() + resetMs;
-    // Refused requests were counted too, which does no harm: their window is full.
+    // Redis counted the rejected requests too. That is harmless, because their window is already full.
     const passing = waiting.length - Math.max(0, total - this.options.requests);
     waiting.forEach((resolve, place) => resolve(this.#allowance(place < passing, window)));
   }
@@ -179,7 +179,7 @@ export class RequestLimit {
     for (const resolve of waiting) resolve(this.#count(key, window));
   }
 
-  /** Windows that have ended are skipped, unless a request still waits in them. */
+  /** Takes the next batch of counts to send. Expired windows are skipped unless a request is waiting on them. */
   #toTell(): { readonly key: string; readonly window: Window; readonly waiting: readonly Waiting[] }[] {
     const told = [];
     const now = performance.now();

@@ -2,7 +2,7 @@ import type { RedisConnections } from '../redis/redis-connections';
 import { RequestLimit } from './request-limit';
 import { RedisWindows } from './shared-windows';
 
-/** Creates request limits, shared between the nodes if there is a Redis. */
+/** Creates request limits, shared among the nodes if Redis is configured. */
 export class RequestLimits {
   constructor(private readonly redis: Pick<RedisConnections, 'limits'> = { limits: undefined }) {}
 

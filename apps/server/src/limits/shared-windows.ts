@@ -2,51 +2,51 @@ import type { ClientContext, Result } from 'ioredis';
 import { randomBytes } from 'node:crypto';
 import type { RedisConnection } from '../redis/redis-connection';
 
-/** The count of all nodes for a key, and how long its window lasts. */
+/** A key's cluster-wide count, and the time until its window resets. */
 export interface SharedWindow {
   readonly total: number;
   readonly resetMs: number;
 }
 
 /**
- * The requests that one node has counted since the last answer. If no answer came, the next message includes them
+ * The requests that one node has counted since the last reply. If no reply arrives, the next message includes them
  * again.
  */
 export interface NewRequests {
   readonly count: number;
-  /** Changes after each answer. */
+  /** A sequence number that changes after each reply. */
   readonly since: number;
 }
 
 /** Counters that several nodes add to. */
 export interface SharedWindows {
-  /** Whether Redis is likely to answer. */
+  /** Whether Redis is likely to respond. */
   readonly isUsable: boolean;
   /**
-   * Adds to the counters, and starts a window where there is none. Counts that arrived before, although the answer was
+   * Adds to the counters, starting a window where there is none. Counts that were already received, but whose reply was
    * late, are not added again.
    */
   add(counts: ReadonlyMap<string, NewRequests>, windowMs: number): Promise<ReadonlyMap<string, SharedWindow>>;
 }
 
 /**
- * In one step, so that no counter stays behind without an end. The clock is that of Redis, one for all nodes. KEYS: the
- * counter, and what each node told last. ARGV: count, since, window, node.
+ * Runs atomically, so that no counter is left without an expiry, and uses Redis's clock for all nodes. KEYS: the
+ * counter, and each node's last report. ARGV: count, since, window, node.
  */
 const addScript = `
-local rest = redis.call('pttl', KEYS[1])
-if rest < 0 then redis.call('del', KEYS[2]) end
-local since, heard = string.match(redis.call('hget', KEYS[2], ARGV[4]) or '', '^(%d+) (%d+)$')
-heard = since == ARGV[2] and tonumber(heard) or 0
-local count = math.max(heard, tonumber(ARGV[1]))
-local total = redis.call('incrby', KEYS[1], count - heard)
+local ttl = redis.call('pttl', KEYS[1])
+if ttl < 0 then redis.call('del', KEYS[2]) end
+local since, received = string.match(redis.call('hget', KEYS[2], ARGV[4]) or '', '^(%d+) (%d+)$')
+received = since == ARGV[2] and tonumber(received) or 0
+local count = math.max(received, tonumber(ARGV[1]))
+local total = redis.call('incrby', KEYS[1], count - received)
 redis.call('hset', KEYS[2], ARGV[4], ARGV[2] .. ' ' .. count)
-if rest < 0 then
-  rest = tonumber(ARGV[3])
-  redis.call('pexpire', KEYS[1], rest)
+if ttl < 0 then
+  ttl = tonumber(ARGV[3])
+  redis.call('pexpire', KEYS[1], ttl)
 end
-redis.call('pexpire', KEYS[2], rest)
-return { total, rest }`;
+redis.call('pexpire', KEYS[2], ttl)
+return { total, ttl }`;
 
 declare module 'ioredis' {
   interface RedisCommander<Context extends ClientContext> {
@@ -60,7 +60,7 @@ export class RedisWindows implements SharedWindows {
   /** Identifies this process, because a restarted one counts from zero. */
   readonly #node = randomBytes(6).toString('base64url');
 
-  /** `name` identifies the limit, and is part of its keys in Redis. */
+  /** `name` identifies the limit in its Redis keys. */
   constructor(
     private readonly redis: RedisConnection,
     private readonly name: string,

@@ -10,13 +10,15 @@ export interface BackupOptions {
   readonly force?: boolean;
 }
 
-/** A backup of a running cluster, from whichever node is at the URL, checked before it gets its name. */
+/** Downloads a backup from any node of a running cluster, and verifies it before giving the file its final name. */
 export const backUp = (options: BackupOptions): Promise<void> => runCommand(() => fetchAndTell(options));
 
 async function fetchAndTell({ url, out, force = false }: BackupOptions): Promise<void> {
   const { adminEmail: email, adminPassword: password, port, host } = parseEnvironment(process.env);
   if (password === null)
-    throw new WrongUsage('Set ADMIN_PASSWORD or ADMIN_PASSWORD_FILE, and ADMIN_EMAIL, of a system administrator.');
+    throw new WrongUsage(
+      "Set ADMIN_EMAIL and ADMIN_PASSWORD (or ADMIN_PASSWORD_FILE) to a system administrator's credentials.",
+    );
   const { backup, rows, bytes } = await fetchBackup({
     url: url ?? `http://${host}:${port}`,
     credentials: { email, password, from: process.env['ADMIN_PASSWORD_FILE'] || 'ADMIN_PASSWORD' },
@@ -25,8 +27,8 @@ async function fetchAndTell({ url, out, force = false }: BackupOptions): Promise
     tables: createRegistry().tables,
   });
   say(
-    `${out} is whole: ${rows} rows in ${bytes} bytes.`,
-    `  cluster     ${backup.clusterId}, by ${backup.nodeId} at ${backup.takenAt}`,
+    `Saved and verified ${out}: ${rows} rows in ${bytes} bytes.`,
+    `  cluster     ${backup.clusterId}, from ${backup.nodeId} at ${backup.takenAt}`,
     `  index       ${backup.index}`,
     `  state hash  ${backup.stateHash}`,
   );

@@ -6,7 +6,7 @@ import type { DataSource } from 'typeorm';
 import { BackupRefused } from '../backup/backup-format';
 import { StoppedNode } from '../backup/stopped-node';
 import { prepareDataDirectory } from '../common/data-directory';
-import { outliveReaderOf, say as sayTo } from '../common/say';
+import { outliveReaderOf, say as writeText } from '../common/say';
 import { requireItsDatabase } from '../common/node-directory';
 import type { Environment } from '../common/settings/env';
 import { parseEnvironment } from '../common/settings/env';
@@ -15,12 +15,12 @@ import { WrongSetting } from '../common/settings/setting';
 import { NodeDatabase } from '../database/node-database';
 import { createRegistry } from '../every-feature';
 
-/** A wrong argument; the message says what is possible. */
+/** An invalid argument. The message says what is expected. */
 export class WrongUsage extends Error {
-  override readonly name = 'WrongUsage';
+  override readonly name = 'UsageError';
 }
 
-/** Runs a command for operators. The exit code is 0, 1 if it was refused, or 2 if it was typed wrongly. */
+/** Runs an operator command and sets the exit code: 0 on success, 1 on failure, 2 for a usage or settings error. */
 export async function runCommand(command: () => Promise<void>): Promise<void> {
   outliveReaderOf(process.stderr);
   try {
@@ -28,14 +28,14 @@ export async function runCommand(command: () => Promise<void>): Promise<void> {
     process.exitCode = 0;
   } catch (error) {
     const typedWrongly = error instanceof WrongSetting || error instanceof WrongUsage;
-    sayTo(process.stderr, `${messageOf(error)}\n`);
+    writeText(process.stderr, `${messageOf(error)}\n`);
     process.exitCode = typedWrongly ? 2 : 1;
   }
 }
 
 /**
- * Works on log and database of the node that the environment describes, which must not run. `requireDirectory` refuses
- * an unsuitable DATA_DIR before anything is created there.
+ * Runs `work` on the log and database of the configured node, which must be stopped. `requireDirectory` rejects an
+ * unsuitable DATA_DIR before anything is created in it.
  */
 export async function onStoppedNode(
   requireDirectory: (environment: Environment) => Promise<void> | void,
@@ -46,7 +46,8 @@ export async function onStoppedNode(
     throw new WrongSetting(
       'CONSENSUS',
       '"database"',
-      'raft for this command: replicas that share a database have nothing on this machine. One that runs restores a backup: POST /v1/cluster/restore',
+      'raft for this command, because replicas that share a database keep no local data. To restore a backup, ' +
+        'send it to a running replica: POST /v1/cluster/restore',
     );
   await requireDirectory(environment);
   requireItsDatabase(environment);
@@ -59,12 +60,14 @@ export async function onStoppedNode(
   }
 }
 
-/** Works only on the database, without migrating it. */
+/** Runs `work` on the database alone, without migrating it. */
 export async function onDatabase(work: (dataSource: DataSource) => Promise<void>): Promise<void> {
   const environment = parseEnvironment(process.env);
   const { databaseUrl, dataDir } = environment;
   if (databaseUrl === null && !existsSync(join(dataDir, 'postgres')))
-    throw new WrongUsage(`There is no database in ${dataDir}. Set DATABASE_URL or DATA_DIR as the node has it.`);
+    throw new WrongUsage(
+      `There is no database in ${dataDir}. Set DATABASE_URL or DATA_DIR to the value that the node uses.`,
+    );
   const database = databaseOf(environment);
   try {
     await work(await database.connect([]));
@@ -78,9 +81,9 @@ function databaseOf(environment: Environment): NodeDatabase {
   return new NodeDatabase(environment, new PinoLogger({ pinoHttp: [{ level }, process.stderr] }));
 }
 
-/** The work continues even if nobody reads this. */
+/** Prints to stdout. The command keeps running if stdout is closed. */
 export function say(...lines: readonly string[]): void {
-  sayTo(process.stdout, `${lines.join('\n')}\n`);
+  writeText(process.stdout, `${lines.join('\n')}\n`);
 }
 
 function messageOf(error: unknown): string {

@@ -18,27 +18,27 @@ describe('config-guardian', () => {
     return told;
   }
 
-  it.each([[[]], [['--help']], [['help']]])('says what it can do when it is called with %j', async (given) => {
+  it.each([[[]], [['--help']], [['help']]])('lists its commands when called with %j', async (given) => {
     const told = await toldBy(...given);
     const listed = [...told.matchAll(/^ {2}([a-z]+(?:-[a-z]+)*) /gm)].map(([, name]) => name);
     expect(listed).toEqual([...commands, 'help']);
     expect(told).toMatch(/--version .*\n.*--help /);
   });
 
-  it.each(commands)('says what %s takes', async (name) => {
+  it.each(commands)('shows the usage of %s', async (name) => {
     expect(await toldBy(name, '--help')).toMatch(new RegExp(`^Usage: config-guardian ${name}\\b`));
   });
 
-  it('says its release', async () => {
+  it('prints its version', async () => {
     expect(await toldBy('--version')).toBe(`${release}\n`);
   });
 });
 
-describe('a word that is no command', () => {
+describe('an unknown command', () => {
   it.each([
-    ['typed as one', ['strat']],
-    ['asked help about', ['help', 'strat']],
-  ])('is named when it is %s', async (_what, given) => {
+    ['run', ['strat']],
+    ['passed to help', ['help', 'strat']],
+  ])('is reported when it is %s', async (_what, given) => {
     let told = '';
     const command = program().configureOutput({
       writeErr: (text) => (told += text),

@@ -13,11 +13,10 @@ import type { PasswordResetAnswer, PasswordResetRequest } from '../users/passwor
 
 const usage = `Usage: config-guardian reset-password [E-MAIL] [--password-stdin]
 
-Gives a user of the running cluster a new password, and ends all their logins. Run it on the machine of any node, with
-the DATA_DIR of that node, as its account or as root. Without an e-mail address it is for the only administrator.
-The new password is generated and printed, or read: --password-stdin takes it from a pipe, or asks for it.`;
+Reset a user's password in the running cluster and end all their sessions. Run it on any node's machine, with that node's DATA_DIR, as the node's user or as root. The email address is optional if there is only one administrator.
+A new password is generated and printed. With --password-stdin, it is read from stdin or a prompt instead.`;
 
-/** The password cannot be reset. The message says what to do. */
+/** The password could not be reset. The message says what to do. */
 class Refused extends Error {
   constructor(
     message: string,
@@ -27,21 +26,23 @@ class Refused extends Error {
   }
 }
 
-/** Resolves with the exit code: 0 when it is done, 1 when it was refused, 2 when it was typed wrongly. */
+/** Returns the exit code: 0 on success, 1 on failure, 2 for a usage error. */
 export async function resetPassword(typed: readonly string[]): Promise<number> {
   try {
     const { email, readsPassword } = readArguments(typed);
-    // Reads only this variable, so mistakes in others do not matter.
+    // Read only this variable, so that errors in the others do not matter.
     const given = readSetting(settings.dataDir, process.env, () => undefined) ?? '';
-    // Replicas that share a database have no log there, but answer all the same.
+    // Replicas that share a database have no local log, but do have the socket.
     const dataDir = hasAnswered(given) ? resolve(given) : requireNodeDirectory(given);
     const password = readsPassword ? await readPassword() : null;
     const answer = await ask(dataDir, { email, password });
     if ('code' in answer) throw new Refused(explain(answer));
     const whose = `${answer.email}${answer.isAdmin ? ', an administrator' : ''}`;
     const done =
-      answer.generated === null ? `Changed the password of ${whose}.` : `New password of ${whose}: ${answer.generated}`;
-    say(process.stdout, `${done}\nAll logins of this user have ended.\n${hintOfFile(dataDir, answer)}`);
+      answer.generated === null
+        ? `Changed the password of ${whose}.`
+        : `New password for ${whose}: ${answer.generated}`;
+    say(process.stdout, `${done}\nAll of this user's sessions have been ended.\n${hintOfFile(dataDir, answer)}`);
     return 0;
   } catch (error) {
     if (!(error instanceof Refused || error instanceof WrongSetting)) throw error;
@@ -50,14 +51,11 @@ export async function resetPassword(typed: readonly string[]): Promise<number> {
   }
 }
 
-/**
- * Mentions the file of the first password, which is outdated now. A password that somebody chose is never written to a
- * file.
- */
+/** Points out that the initial password file may now be outdated. A user-chosen password is never written to a file. */
 function hintOfFile(dataDir: string, { isAdmin }: { readonly isAdmin: boolean }): string {
   const file = join(dataDir, 'admin-password');
   if (!isAdmin || !existsSync(file)) return '';
-  return `${file} is not changed. If backups log in with it as this user, write the new password there.\n`;
+  return `${file} was not updated. If your backups use it to log in as this user, write the new password to it.\n`;
 }
 
 function readArguments(given: readonly string[]) {
@@ -65,10 +63,10 @@ function readArguments(given: readonly string[]) {
     const options = { 'password-stdin': { type: 'boolean', default: false } } as const;
     const { values, positionals } = parseArgs({ args: [...given], options, allowPositionals: true });
     const [email = null, ...more] = positionals;
-    // A further argument may be a password, which every user of this machine can see now.
+    // Reject extra arguments: one may be a password, which every user of this machine could see.
     if (more.length === 0) return { email, readsPassword: values['password-stdin'] };
   } catch {
-    // The usage says what is taken.
+    // Fall through to the usage message.
   }
   throw new Refused(usage, 2);
 }
@@ -76,45 +74,48 @@ function readArguments(given: readonly string[]) {
 async function ask(dataDir: string, request: PasswordResetRequest): Promise<PasswordResetAnswer> {
   const answer = await askLocally(dataDir, JSON.stringify(request)).catch((error: NodeJS.ErrnoException) => {
     if (error.code === 'EACCES')
-      throw new Refused(`Only the account of the node in ${dataDir} may do this, and root. Run it as one of them.`);
+      throw new Refused(`Permission denied. Run this as the user who runs the node in ${dataDir}, or as root.`);
     throw new Refused(
-      `No node answers in ${dataDir} (${error.code ?? error.message}). Start it, then run this again: ` +
-        'the password is changed in the running cluster. On a node that runs, its log says why it cannot be asked.',
+      `No node is listening in ${dataDir} (${error.code ?? error.message}). The password is changed through the ` +
+        'running cluster, so start the node and try again. If it is already running, check its log.',
     );
   });
-  if (answer === '') throw new Refused('The node ended before it answered. Run this again when it is back.');
+  if (answer === '') throw new Refused('The node exited before it responded. Try again once it is running.');
   return JSON.parse(answer) as PasswordResetAnswer;
 }
 
 function explain({ code, detail }: Extract<PasswordResetAnswer, { readonly code: string }>): string {
   switch (code) {
     case 'not-ready':
-      return `The node does not serve yet: ${detail} Run this again when it does.`;
+      return `The node is not ready: ${detail} Try again once it is.`;
     case 'no-leader':
     case 'timeout':
-      return `The cluster has no leader, or does not answer: a majority of its members must run. Nothing was changed. (${detail})`;
+      return (
+        'The cluster has no leader or is not responding; a majority of its nodes must be running. Nothing was ' +
+        `changed. (${detail})`
+      );
     case 'outcome-unknown':
-      return 'The cluster did not answer in time: the password may have been changed or not. Run this again.';
+      return 'The cluster did not respond in time, so the password may or may not have been changed. Try again.';
     default:
       return `Nothing was changed. ${detail}`;
   }
 }
 
-/** Reads a pipe to its end, without the last line break; on a terminal hides what is typed. */
+/** Reads the password from piped stdin without its trailing newline, or prompts for it without echo on a terminal. */
 async function readPassword(): Promise<string> {
   if (!process.stdin.isTTY) return (await text(process.stdin)).replace(/\r?\n$/, '');
   const first = await askOnTerminal('New password: ');
-  if (first !== (await askOnTerminal('Once more: ')))
-    throw new Refused('These were two different ones. Nothing was changed.');
+  if (first !== (await askOnTerminal('Confirm password: ')))
+    throw new Refused('The passwords do not match. Nothing was changed.');
   return first;
 }
 
 async function askOnTerminal(prompt: string): Promise<string> {
   const unseen = new Writable({ write: (_chunk, _encoding, done) => done() });
   const reader = createInterface({ input: process.stdin, output: unseen, terminal: true });
-  // The terminal echoes what is typed until readline has taken over, so the question comes after that.
+  // Print the prompt only now: the terminal echoes input until readline takes over.
   process.stderr.write(prompt);
-  // Ctrl-C: readline keeps the signal to itself.
+  // readline intercepts Ctrl-C, so exit explicitly.
   reader.on('SIGINT', () => process.exit(130));
   try {
     return await reader.question('');

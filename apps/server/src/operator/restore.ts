@@ -20,9 +20,11 @@ export const restore = (file: string): Promise<void> => runCommand(() => restore
 
 async function restoreFrom(file: string): Promise<void> {
   await access(file, constants.R_OK).catch(({ code }: NodeJS.ErrnoException) => {
-    throw new WrongUsage(code === 'EACCES' ? `This account may not read ${file}.` : `There is no file ${file}.`);
+    throw new WrongUsage(
+      code === 'EACCES' ? `Cannot read ${file}: permission denied.` : `The file ${file} does not exist.`,
+    );
   });
-  if ((await stat(file)).isDirectory()) throw new WrongUsage(`${file} is a folder. Name the backup in it.`);
+  if ((await stat(file)).isDirectory()) throw new WrongUsage(`${file} is a directory. Specify a backup file.`);
   const prepare = (environment: Environment): Promise<void> => announceNew(environment, file);
   await onStoppedNode(prepare, async (node, environment) => {
     const { nodeId, registry } = node;
@@ -41,14 +43,14 @@ async function restoreFrom(file: string): Promise<void> {
 }
 
 /**
- * If there is no node yet, this creates it, but not for a file that is no backup. It prints the path, which may be
- * mistyped.
+ * Prepares a new node if there is none, but only after checking that the file is a backup. Prints the path, in case
+ * DATA_DIR is mistyped.
  */
 async function announceNew({ dataDir, nodeId }: Environment, file: string): Promise<void> {
   if (holdsNode(dataDir)) return;
   requireRoomForNode(dataDir);
   await checkBackup(createReadStream(file), createRegistry().tables);
-  say(`There is no node in ${resolve(dataDir)} (DATA_DIR) yet: ${nodeId} is made there.`, '');
+  say(`There is no node in ${resolve(dataDir)} (DATA_DIR) yet; creating ${nodeId} there.`, '');
   prepareDataDirectory(dataDir);
   beginRestore(dataDir, file);
 }
@@ -60,22 +62,23 @@ function installBackup(node: StoppedNode, { begin, install }: CheckedBackup): Pr
 function describe({ backup, rows }: CheckedBackup): void {
   const { nodeId, clusterId, takenAt, release, index, stateHash } = backup;
   say(
-    `The backup is whole: ${rows} rows at index ${index}, taken at ${takenAt}`,
+    `Verified the backup: ${rows} rows at index ${index}, taken at ${takenAt}`,
     `by ${nodeId} of cluster ${clusterId} (release ${release}), state hash ${stateHash}.`,
     '',
   );
 }
 
 function report({ index, stateHash, clusterId, warnings }: Restored, { backup }: CheckedBackup, nodeId: string): void {
-  if (stateHash !== backup.stateHash) throw new Error(`the restored state has the hash ${stateHash}`);
+  if (stateHash !== backup.stateHash)
+    throw new Error(`the restored state has the hash ${stateHash}, which does not match the backup`);
   say(
     'Restored.',
     `  cluster     ${clusterId} (new; ${nodeId} is its only voter)`,
     `  index       ${index}`,
-    `  state hash  ${stateHash} (that of the backup)`,
+    `  state hash  ${stateHash} (matches the backup)`,
     '',
     ...warnings.flatMap((warning) => [`Warning: ${warning}`, '']),
-    'Next: start this node. Users and passwords are those of the backup, for administrators too.',
-    'Other nodes join with CLUSTER_JOIN, each with an empty DATA_DIR and an empty database.',
+    'Next: start this node. All users and passwords, including administrators, come from the backup.',
+    'Add other nodes with CLUSTER_JOIN, each with an empty DATA_DIR and an empty database.',
   );
 }

@@ -8,7 +8,7 @@ import { WrongSetting } from '../common/settings/setting';
 import { requireWholeRestore } from '../common/unfinished-restore';
 import { StopSignals } from '../stop-signals';
 
-/** Starts the node that the environment describes, in this process. */
+/** Starts a node in this process, configured from the environment variables. */
 export async function start(): Promise<void> {
   const signals = new StopSignals();
   if (process.env['npm_lifecycle_event'] === 'npx') endWithParent();
@@ -22,7 +22,7 @@ export async function start(): Promise<void> {
     prepareDataDirectory(dataDir);
     requireRoomForNode(dataDir);
     if (process.stdout.isTTY) say(process.stdout, `Starting the node in ${resolve(dataDir)}\n`);
-    // Loaded late, because it takes a second: wrong settings are reported at once.
+    // Imported late because loading takes a second, so that invalid settings are reported immediately.
     const { startNode } = await import('../start-node.js');
     await startNode(environment, signals);
   } catch (error) {
@@ -35,19 +35,19 @@ export async function start(): Promise<void> {
   }
 }
 
-/** Does not warn in containers, which often run as root in directories of their host. */
+/** Warns but continues, because containers often run as root in a directory of the host. */
 function warnRoot(dataDir: string): void {
   const owner = ownerBesideRoot(dataDir);
   if (owner === undefined) return;
   const directory = resolve(dataDir);
-  const back = `To give it back, stop the node and run: chown -R ${owner} ${directory}`;
-  say(process.stderr, `Root makes this node in a directory of ${owner}, who cannot start it then. ${back}\n`);
+  const back = `To fix the ownership, stop the node and run: chown -R ${owner} ${directory}`;
+  say(
+    process.stderr,
+    `Creating this node as root in a directory owned by ${owner}, who will not be able to start it. ${back}\n`,
+  );
 }
 
-/**
- * npx runs the node below a shell, and stops only that shell: the node would continue, and nobody would know its
- * process.
- */
+/** npx runs the node under a shell and stops only that shell, which would leave the node running as an orphan. */
 function endWithParent(): void {
   const parent = process.ppid;
   const watch = setInterval(() => {

@@ -8,7 +8,7 @@ import { anAuthority } from '../../../../libs/raft-node/test/a-certificate';
 import { Circuit } from '../common/resilience/circuit';
 import { RedisConnection } from './redis-connection';
 
-/** As Redis answers a command that was taken from it, or that it never had: with what it was sent. */
+/** A fake Redis that, like the real one, echoes the arguments of a disabled or unknown command in its error. */
 const repeating = (known: readonly string[]): Server =>
   createServer((socket) => {
     socket.on('error', () => undefined);
@@ -27,7 +27,7 @@ const repeating = (known: readonly string[]): Server =>
 const bounds = { timeoutMs: 60_000, attempts: 1, failures: 3, restMs: [10, 10], atOnce: 1, waiting: 0 } as const;
 const aCircuit = (): Circuit => new Circuit({ to: 'redis', use: 'test', ...bounds });
 
-describe('what is told of a Redis that does not know a command', () => {
+describe('the error for an unknown Redis command', () => {
   let server: Server;
   let redis: RedisConnection;
 
@@ -46,12 +46,12 @@ describe('what is told of a Redis that does not know a command', () => {
     server.close();
   });
 
-  it('is not the password, which it repeats', async () => {
+  it('does not contain the password that Redis echoes', async () => {
     await connectTo([], 'close');
     expect(redis.refusal).toBe("ERR unknown command 'auth'");
   });
 
-  it('is not the config, which it repeats and ioredis keeps', async () => {
+  it('does not contain the config that Redis echoes and ioredis attaches', async () => {
     await connectTo(['auth', 'info', 'client'], 'ready');
     const error: unknown = await redis.run((client) => client.set('app', 'hidden-word')).catch((reason) => reason);
     expect(redis.refusal).toBe("ERR unknown command 'set'");
@@ -60,12 +60,12 @@ describe('what is told of a Redis that does not know a command', () => {
   });
 });
 
-describe('a Redis over TLS', () => {
+describe('Redis over TLS', () => {
   it.each([
     ['localhost', 'localhost'],
     ['127.0.0.1', false],
-  ])('is asked for by its name: %s', async (host, name) => {
-    const authority = anAuthority('of Redis');
+  ])('sends SNI only for a host name: %s', async (host, name) => {
+    const authority = anAuthority('Redis');
     const server = createTlsServer(authority.issue(host)).listen(0, '127.0.0.1');
     await once(server, 'listening');
     const connected = once(server, 'secureConnection') as Promise<[TLSSocket & { servername: string | false }]>;

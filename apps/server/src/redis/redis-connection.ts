@@ -6,21 +6,21 @@ import { inSpan } from '../common/tracing';
 
 export interface RedisPlace {
   readonly url: string;
-  /** The authorities to check the certificate of Redis against, in PEM. */
+  /** The CA certificates for verifying Redis, in PEM format. */
   readonly ca: string | null;
-  /** The name of this connection in the client list of Redis. */
+  /** The connection's name in Redis's client list. */
   readonly name: string;
 }
 
-/**
- * If Redis does not answer within this time, the connection is closed: nothing else ends one whose other side is gone.
- */
+/** Close the connection if Redis does not reply in time. Nothing else detects a dead peer. */
 const answerMs = 3_000;
 const longestPauseMs = 3_000;
-/** How long to wait for the end of a connection that this side closes. */
+/** How long to wait for a connection to close after disconnecting. */
 const endMs = 100;
 
-/** One connection to Redis, which reconnects by itself. Without a connection commands fail at once instead of queueing. */
+/**
+ * A Redis connection that reconnects automatically. While it is down, commands fail immediately instead of queueing.
+ */
 export class RedisConnection {
   readonly #client: Redis;
   #isSettled = false;
@@ -45,30 +45,30 @@ export class RedisConnection {
     });
     for (const event of ['ready', 'close']) this.#client.on(event, () => (this.#isSettled = true));
     this.#client.on('close', () => dropStaleTimer(this.#client));
-    // Subscribers react to `close`. Without this listener ioredis would print the error.
+    // Subscribers react to `close`. Without this listener, ioredis would print the error.
     this.#client.on('error', (error: Error) => (this.#refusal = withoutArguments(error).message));
   }
 
-  /** Whether Redis is connected and has answered recently. */
+  /** Whether Redis is connected and its circuit is closed. */
   get isWell(): boolean {
     return this.#client.status === 'ready' && this.circuit.status === 'closed';
   }
 
-  /** False during the first attempt to connect. */
+  /** False during the first connection attempt. */
   get isAway(): boolean {
     return this.#isSettled && !this.isWell;
   }
 
-  /** The last error of Redis or the connection; empty if there was none. */
+  /** The last Redis or connection error, or a generic reason if there was none. */
   get refusal(): string {
-    return this.#refusal ?? (this.#client.status === 'ready' ? 'no answer in time' : 'the connection ended');
+    return this.#refusal ?? (this.#client.status === 'ready' ? 'timed out' : 'the connection closed');
   }
 
   get client(): Redis {
     return this.#client;
   }
 
-  /** Does not wait: Redis may be away. */
+  /** Does not wait, because Redis may be unavailable. */
   connect(): void {
     this.#client.connect().catch(() => undefined);
   }
@@ -77,12 +77,12 @@ export class RedisConnection {
     this.#client.disconnect();
   }
 
-  /** Calls the listener after each successful connect. It must not throw. */
+  /** Calls the listener after each successful connection. The listener must not throw. */
   onReady(listener: () => void): void {
     this.#client.on('ready', listener);
   }
 
-  /** Calls the listener when `isWell` may have changed. It must not throw. */
+  /** Calls the listener when `isHealthy` may have changed. The listener must not throw. */
   onChange(listener: () => void): void {
     this.#client.on('ready', listener).on('close', listener);
     this.circuit.onChange(listener);
@@ -102,13 +102,13 @@ export class RedisConnection {
       return result;
     } catch (error) {
       const told = withoutArguments(error);
-      // Keeps the reason of a lost connection instead of the fact that there is none.
+      // While disconnected, keep the error that caused the disconnect: it says more than "not connected".
       if (this.#client.status === 'ready') this.#refusal = told.message;
       throw told;
     }
   }
 
-  /** Sends many commands at once. Rejects when one of them fails. */
+  /** Pipelines the commands. Rejects if any of them fails. */
   runAll(commands: (pipeline: ChainableCommander) => void): Promise<readonly unknown[]> {
     return this.run(async (client) => {
       const pipeline = client.pipeline();
@@ -122,18 +122,18 @@ export class RedisConnection {
   }
 }
 
-/** The name that is asked for, which a server with several certificates, or a proxy before several servers, goes by. */
+/** Sets SNI, which a server with several certificates or a proxy in front of several servers needs. */
 function tlsOf(url: string, ca: string | null) {
   const { protocol, hostname } = new URL(url);
   if (protocol !== 'rediss:') return {};
-  // An address is no name (RFC 6066, 3).
+  // SNI must not be an IP address (RFC 6066, 3).
   const isAddress = hostname.startsWith('[') || isIP(hostname) !== 0;
   return { tls: { ...(ca !== null && { ca }), ...(!isAddress && { servername: hostname }) } };
 }
 
 /**
- * An error without secrets. Redis repeats the arguments of an unknown command, and ioredis keeps those of any failed one:
- * the password of AUTH, or mirrored configs.
+ * Strips command arguments from an error. Redis echoes the arguments of an unknown command, and ioredis attaches those
+ * of any failed one; they may be the AUTH password or mirrored configs.
  */
 function withoutArguments(error: unknown): Error {
   const { name, message } = error instanceof Error ? error : new Error(String(error));
@@ -141,8 +141,8 @@ function withoutArguments(error: unknown): Error {
 }
 
 /**
- * A timer that ioredis (5.11) leaves running when a connection ends with an unanswered command. It would end the next
- * connection, although that one answers, and keep an otherwise idle process alive.
+ * Clears a timer that ioredis 5.11 leaves running when a connection closes with a command pending. It would close the
+ * next, healthy connection, and keep an otherwise idle process alive.
  */
 function dropStaleTimer(client: Redis): void {
   const timers = client as unknown as { socketTimeoutTimer?: NodeJS.Timeout };
@@ -150,5 +150,5 @@ function dropStaleTimer(client: Redis): void {
   timers.socketTimeoutTimer = undefined;
 }
 
-/** Spreads the reconnects of nodes that lost the same Redis. */
+/** Exponential backoff with jitter, so that nodes that lost the same Redis do not reconnect together. */
 const pauseMs = (times: number): number => Math.min(longestPauseMs, 50 * 2 ** times) * (0.5 + Math.random() / 2);

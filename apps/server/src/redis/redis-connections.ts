@@ -8,23 +8,38 @@ import { Circuits } from '../common/resilience/circuits';
 import { RedisConnection } from './redis-connection';
 
 type Use = Omit<CircuitOptions, 'to'>;
-type Settings = Pick<Environment, 'redisUrl' | 'redisTlsCa' | 'redisMirror' | 'nodeId'>;
+type RedisSettings = Pick<Environment, 'redisUrl' | 'redisTlsCa' | 'redisMirror' | 'nodeId'>;
 
-/** Requests may wait for these commands, so the time limit is short. A new attempt is cheap and comes soon. */
+/**
+ * Requests may wait for these commands, so the timeout is short. They are not retried, because the next sync follows
+ * soon.
+ */
 const forLimits: Use = {
-  ...{ use: 'limits', timeoutMs: 50, attempts: 1, failures: 3, restMs: [250, 5_000], atOnce: 64, waiting: 0 },
+  use: 'limits',
+  timeoutMs: 50,
+  attempts: 1,
+  failures: 3,
+  restMs: [250, 5_000],
+  atOnce: 64,
+  waiting: 0,
 };
-/** No request waits for these commands, which may be large. */
+/** These commands may be large, and no request waits for them. */
 const forMirror: Use = {
-  ...{ use: 'mirror', timeoutMs: 2_500, attempts: 3, failures: 3, restMs: [250, 5_000], atOnce: 1, waiting: 8 },
+  use: 'mirror',
+  timeoutMs: 2_500,
+  attempts: 3,
+  failures: 3,
+  restMs: [250, 5_000],
+  atOnce: 1,
+  waiting: 8,
 };
 
-/** A Redis that refuses writes still answers pings, so it must work for this long before it counts as back. */
+/** A Redis that rejects writes still answers pings, so it must stay healthy this long to count as recovered. */
 const wellForMs = 3_000;
 
 /**
- * The connections of this node to Redis: one for each use, so that copying a large config delays no request. Empty if
- * none is configured. Logs once when Redis goes away, and once when it is back.
+ * This node's Redis connections, if any are configured. Each purpose has its own, so that mirroring a large config
+ * delays no request. Logs once when Redis becomes unavailable and once when it recovers.
  */
 @Injectable()
 export class RedisConnections implements OnApplicationBootstrap, OnModuleDestroy {
@@ -35,7 +50,7 @@ export class RedisConnections implements OnApplicationBootstrap, OnModuleDestroy
   #isStopped = false;
 
   constructor(
-    @Inject(ENVIRONMENT) settings: Settings,
+    @Inject(ENVIRONMENT) settings: RedisSettings,
     circuits: Circuits,
     private readonly logger: PinoLogger,
   ) {
@@ -75,7 +90,7 @@ export class RedisConnections implements OnApplicationBootstrap, OnModuleDestroy
     if (!this.#isAwayTold && this.all.some(({ isAway }) => isAway)) {
       this.#isAwayTold = true;
       this.logger.warn(
-        `Redis is away (${this.refusal}): limits of requests are those of this node alone, and the mirror waits`,
+        `Redis is unavailable (${this.refusal}); rate limits are enforced per node and the mirror is paused`,
       );
     }
     clearTimeout(this.#wellSoon);
@@ -89,6 +104,6 @@ export class RedisConnections implements OnApplicationBootstrap, OnModuleDestroy
   #tellWell(): void {
     if (this.#isStopped || !this.#areWell) return;
     this.#isAwayTold = false;
-    this.logger.info('Redis is there again');
+    this.logger.info('Redis is available again');
   }
 }

@@ -8,7 +8,7 @@ import type { Applied } from '../consensus/state-machine';
 import { Metrics } from './metrics';
 
 /**
- * Counts the commands that this node applied. Types and problem codes are closed sets, so the number of labels is bounded.
+ * Counts the commands that this node applied. Types and problem codes are closed sets, so label cardinality is bounded.
  */
 @Injectable()
 export class CommandMetrics implements OnModuleInit {
@@ -20,7 +20,7 @@ export class CommandMetrics implements OnModuleInit {
   ) {
     this.#commands = metrics.eventCounter(
       'commands_total',
-      'Commands applied on this node since it started, by type and outcome: "applied" or the code of the rejection.',
+      'Commands applied on this node since it started, by type and outcome ("applied" or the rejection\'s problem code).',
       ['type', 'outcome'],
     );
   }
@@ -29,7 +29,9 @@ export class CommandMetrics implements OnModuleInit {
     this.node.onApplied((applied) => this.count(applied));
   }
 
-  /** Reads type and outcome from the audit record of the entry. A repeated command has none and is not counted again. */
+  /**
+   * Reads the type and outcome from the entry's audit record. A duplicate command has none, so it is not counted twice.
+   */
   count({ changes }: Pick<Applied, 'changes'>): void {
     const audited = changes.find(({ table }) => table.name === auditRecords.name);
     if (!audited?.after) return;

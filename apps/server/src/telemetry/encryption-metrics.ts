@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { KeyComparison } from '../encryption/key-comparison';
 import { Metrics } from './metrics';
 
-/** The state of this node's SECRETS_KEYS. */
+/** Metrics about this node's SECRETS_KEYS. */
 @Injectable()
 export class EncryptionMetrics {
   constructor(metrics: Metrics, keys: KeyComparison) {
@@ -13,7 +13,7 @@ export class EncryptionMetrics {
     );
     metrics.gauge(
       'encryption_key_mismatch',
-      'Is 1 while another member lacks the preferred key of this node, or has a different value for one of its keys.',
+      "1 if another node lacks this node's preferred key or has a different value for one of its keys, otherwise 0.",
       () => Number(keys.hasMismatch),
     );
   }

@@ -14,7 +14,7 @@ import { methodLabel, routeLabel, statusLabel } from './http-labels';
 import { Metrics } from './metrics';
 import type { QuickHistogram } from './quick-histogram';
 
-/** Listens to the server itself, to include requests that a middleware refuses before any route. */
+/** Observes the HTTP server directly, to include requests that middleware rejects before routing. */
 @Injectable()
 export class HttpMetrics implements OnModuleInit, OnModuleDestroy {
   readonly #duration: QuickHistogram<'method' | 'route' | 'status'>;
@@ -27,13 +27,13 @@ export class HttpMetrics implements OnModuleInit, OnModuleDestroy {
   ) {
     this.#duration = metrics.quickHistogram(
       'http_request_duration_seconds',
-      'Time from the arrival of the headers to the end of the answer, by route pattern.',
+      'Time from receiving the request headers to finishing the response, by route pattern.',
       durationBounds,
       ['method', 'route', 'status'],
     );
     this.#problems = metrics.eventCounter(
       'http_problems_total',
-      'Requests that were answered with a problem document, by its code.',
+      'Responses with a problem document, by problem code.',
       ['code'],
     );
     workers.onCounts((counts) => this.#add(counts));
@@ -50,7 +50,7 @@ export class HttpMetrics implements OnModuleInit, OnModuleDestroy {
     this.#server?.off(problemToldEvent, this.#countProblem);
   }
 
-  /** Adds the requests that read workers have answered, each with their average duration. */
+  /** Adds the requests served by read workers, using their average duration. */
   #add(counts: ReadCounts): void {
     for (const { method, route, status, count, seconds } of counts)
       this.#duration.observe({ method: methodLabel({ method }), route, status }, seconds / count, count);

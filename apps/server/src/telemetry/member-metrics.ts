@@ -3,7 +3,7 @@ import { ClockComparison } from '../cluster/clock-comparison';
 import { ConsensusNode } from '../consensus/consensus-node';
 import { Metrics } from './metrics';
 
-/** What this node knows of the members of its cluster. */
+/** Metrics about the cluster's nodes, as this node sees them. */
 @Injectable()
 export class MemberMetrics {
   constructor(
@@ -15,12 +15,12 @@ export class MemberMetrics {
     this.#readLag();
     metrics.counter(
       'raft_takeovers_total',
-      'How often this node was elected because there was no leader, and not because one handed over.',
+      'Elections that this node won because there was no leader, excluding leadership transfers.',
       () => (node.isStarted ? node.log.status().takeovers : 0),
     );
     metrics.gaugeBy(
       'clock_behind_seconds',
-      'How far the clock of this machine is behind the one that is furthest ahead among the members. None while no other member answers.',
+      "How far this node's clock is behind the most advanced clock in the cluster. Absent while no other node responds.",
       [],
       () => (clocks.behindMs === undefined ? [] : [[{}, clocks.behindMs / 1000]]),
     );
@@ -28,10 +28,10 @@ export class MemberMetrics {
 
   #readVotes(): void {
     const { metrics, node } = this;
-    metrics.gauge('raft_voters', 'Members with a vote, as far as this node knows.', () =>
+    metrics.gauge('raft_voters', 'Number of voting nodes, as known to this node.', () =>
       node.isStarted ? node.log.status().voters.length : undefined,
     );
-    metrics.gauge('raft_has_vote', '1 while this node has a vote, else 0.', () => {
+    metrics.gauge('raft_has_vote', '1 if this node is a voter, otherwise 0.', () => {
       if (!node.isStarted) return undefined;
       const { voters, nodeId } = node.log.status();
       return Number(voters.includes(nodeId));
@@ -42,7 +42,8 @@ export class MemberMetrics {
     const { metrics, node } = this;
     metrics.gaugeBy(
       'raft_peer_lag_entries',
-      'Entries that a member is not known to hold durably yet: until it has answered a new leader, those since the election. Only a leader knows.',
+      'Log entries that a peer has not confirmed as durable. Until a peer responds to a new leader, counts the ' +
+        'entries since the election. Reported only by the leader.',
       ['member', 'role'],
       () => {
         if (!node.isStarted) return [];

@@ -15,7 +15,9 @@ import { resourceOf } from './resource';
 const patienceMs = 5_000;
 const lastPatienceMs = 1_000;
 
-/** Sends the series of /metrics over OTLP if configured. Values are cumulative, so a lost message loses nothing. */
+/**
+ * Pushes the series of /metrics over OTLP, if configured. Values are cumulative, so a failed export loses no counts.
+ */
 @Injectable()
 export class MetricsPush implements OnApplicationBootstrap, OnApplicationShutdown {
   readonly #startedMs = Date.now();
@@ -35,7 +37,7 @@ export class MetricsPush implements OnApplicationBootstrap, OnApplicationShutdow
     if (!target) return;
     const circuit = otlpCircuit(this.circuits, 'metrics', patienceMs);
     this.#timer = setInterval(() => {
-      // One request at a time, also if the receiver hangs.
+      // At most one export at a time, even if the receiver hangs.
       this.#sending ??= this.#send(target, circuit, patienceMs).finally(() => (this.#sending = undefined));
     }, this.environment.metricExportIntervalMs).unref();
     this.#last = () => this.#send(target, circuit, lastPatienceMs);
@@ -57,7 +59,7 @@ export class MetricsPush implements OnApplicationBootstrap, OnApplicationShutdow
         const headers = { ...target.headers, 'Content-Type': 'application/json' };
         const signal = AbortSignal.timeout(withinMs);
         const answer = await fetch(target.url, { method: 'POST', headers, body, signal, redirect: 'error' });
-        // Stops reading the response.
+        // Discard the response body.
         await answer.body?.cancel();
         if (!answer.ok) throw new Error(`status ${answer.status}`);
       });
@@ -69,8 +71,8 @@ export class MetricsPush implements OnApplicationBootstrap, OnApplicationShutdow
 
   #logAvailability(failure: string | undefined): void {
     const isAway = failure !== undefined;
-    if (isAway && !this.#isAway) this.logger.warn(`metrics cannot be sent over OTLP: ${failure}`);
-    if (!isAway && this.#isAway) this.logger.info('metrics are sent over OTLP again');
+    if (isAway && !this.#isAway) this.logger.warn(`failed to export metrics over OTLP: ${failure}`);
+    if (!isAway && this.#isAway) this.logger.info('OTLP metrics export has recovered');
     this.#isAway = isAway;
   }
 }

@@ -11,7 +11,11 @@ export class MetricsController {
   constructor(private readonly metrics: Metrics) {}
 
   @Get()
-  @ApiOperation({ operationId: 'getMetrics', summary: 'Metrics', description: 'In the text format of Prometheus.' })
+  @ApiOperation({
+    operationId: 'getMetrics',
+    summary: 'Get metrics',
+    description: "Returns this node's metrics in the Prometheus text format.",
+  })
   @ApiResponse({ status: 200, description: 'OK', content: { 'text/plain': { schema: { type: 'string' } } } })
   async text(@Res() response: Response) {
     response

@@ -4,12 +4,12 @@ import { QuickHistogram } from './quick-histogram';
 
 export const metricPrefix = 'config_guardian_';
 
-/** The values of one metric by their labels. */
+/** One metric's values, by label set. */
 type Series<Label extends string> = Iterable<readonly [labels: Readonly<Record<Label, string>>, value: number]>;
 
 /**
- * The metrics of one application; prom-client's global registry would mix those of two nodes in one process. A metric
- * with a function `read` is read when metrics are asked for, so it costs nothing in between.
+ * A per-application registry; prom-client's global one would mix the metrics of two nodes in one process. Metrics with
+ * a `read` function are evaluated on each scrape and cost nothing in between.
  */
 @Injectable()
 export class Metrics {
@@ -27,7 +27,7 @@ export class Metrics {
     return this.registry.metrics();
   }
 
-  /** `read` returns undefined while there is no new value. An error affects only this series. */
+  /** If `read` returns undefined, the gauge keeps its value. If it throws, only this series is dropped. */
   gauge(name: string, help: string, read: () => number | undefined | Promise<number>): void {
     new Gauge({
       ...this.#describe(name, help),
@@ -80,12 +80,12 @@ export class Metrics {
     });
   }
 
-  /** A counter that the caller increases at each event. */
+  /** A counter that the caller increments on each event. */
   eventCounter<Label extends string>(name: string, help: string, labels: readonly Label[] = []): Counter<Label> {
     return new Counter({ ...this.#describe(name, help), labelNames: labels });
   }
 
-  /** `buckets` are their upper bounds. */
+  /** `buckets` lists the upper bounds. */
   histogram<Label extends string>(
     name: string,
     help: string,
@@ -95,7 +95,7 @@ export class Metrics {
     return new Histogram({ ...this.#describe(name, help), buckets: [...buckets], labelNames: labels });
   }
 
-  /** For what happens with every read. */
+  /** A faster histogram, for observations made on every read. */
   quickHistogram<Label extends string = never>(
     name: string,
     help: string,

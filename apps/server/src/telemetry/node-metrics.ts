@@ -13,7 +13,7 @@ const syncBounds = [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 
 const waitBounds = [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 10];
 const longBounds = [0.01, 0.1, 0.5, 1, 5, 15, 60, 300, 1_800];
 
-/** Metrics of the log, the database and the disk of this node, and of its peers. */
+/** Metrics about this node's log, database, disk and peers. */
 @Injectable()
 export class NodeMetrics {
   constructor(
@@ -36,23 +36,23 @@ export class NodeMetrics {
     const { observed } = this.node;
     const sync = metrics.histogram(
       'log_sync_duration_seconds',
-      'Time from handing entries to the log until they are durable.',
+      'Time from appending entries to the log until they are durable.',
       syncBounds,
     );
     observed.onSync = (seconds) => sync.observe(seconds);
     const batch = metrics.histogram(
       'persister_batch_duration_seconds',
-      'Time that PostgreSQL took for one transaction of the persister.',
+      "Duration of the persister's PostgreSQL transactions.",
       waitBounds,
     );
-    const entries = metrics.eventCounter('persister_entries_total', 'Entries of the log that PostgreSQL took.');
+    const entries = metrics.eventCounter('persister_entries_total', 'Log entries written to PostgreSQL.');
     observed.onBatch = (seconds, count) => {
       batch.observe(seconds);
       entries.inc(count);
     };
     const changes = metrics.eventCounter(
       'raft_leader_changes_total',
-      'How often this node saw another leader, or none any more.',
+      'Leader changes seen by this node, including the loss of a leader.',
     );
     observed.onLeaderChange = () => changes.inc();
   }
@@ -62,14 +62,14 @@ export class NodeMetrics {
     const { observed } = this.node;
     const barrier = metrics.quickHistogram(
       'read_barrier_duration_seconds',
-      'What reads waited until the state could answer them. Those that share a round before the routes count once, local ones there wait for nothing.',
+      'Time that reads waited at the read barrier. Fast-path reads that share a round count once, and local ones do not wait.',
       waitBounds,
       ['level', 'outcome'],
     );
     observed.onBarrier = (level, outcome, seconds) => barrier.observe({ level, outcome }, seconds);
     const round = metrics.quickHistogram(
       'read_round_duration_seconds',
-      'Confirmations by the leader, each shared by all reads that waited for it.',
+      'Duration of leader confirmation rounds, each shared by all reads that waited for it.',
       waitBounds,
     );
     observed.onRound = (seconds) => round.observe({}, seconds);
@@ -77,9 +77,9 @@ export class NodeMetrics {
 
   #measureSnapshots(): void {
     const { metrics } = this;
-    const help = 'Snapshots that this node took for another, or installed.';
+    const help = 'Snapshots that this node took for a peer or installed.';
     const seconds = metrics.histogram('snapshot_duration_seconds', help, longBounds, ['way']);
-    const bytes = metrics.eventCounter('snapshot_bytes_total', `${help} Their size.`, ['way']);
+    const bytes = metrics.eventCounter('snapshot_bytes_total', `${help} Total size in bytes.`, ['way']);
     for (const way of ['taken', 'installed'] as const) {
       seconds.zero({ way });
       bytes.inc({ way }, 0);
@@ -94,19 +94,22 @@ export class NodeMetrics {
     const { node, readiness, environment } = this;
     this.metrics.gauge(
       'log_is_shared',
-      '1 where all replicas share a PostgreSQL that has their log (CONSENSUS=database), else 0.',
+      '1 if the log is stored in a PostgreSQL database shared by all replicas (CONSENSUS=database), otherwise 0.',
       () => Number(environment.consensus === 'database'),
     );
-    this.metrics.gauge('raft_knows_leader', '1 while this node knows who leads, else 0.', () =>
+    this.metrics.gauge('raft_knows_leader', '1 if this node knows the current leader, otherwise 0.', () =>
       Number(node.isStarted && node.log.status().leaderId !== null),
     );
     this.metrics.gauge(
       'log_time_ahead_seconds',
-      'How far the time of the newest change is ahead of this machine, whose clock or a leader is wrong then.',
+      "How far the latest change's timestamp is ahead of this node's clock. A positive value means that this " +
+        "clock or a leader's is wrong.",
       () => node.clock.aheadMs / 1000,
     );
-    this.metrics.gauge('serving', '1 while this node takes requests, else 0: it starts, or its state differs.', () =>
-      Number(readiness.reason === null),
+    this.metrics.gauge(
+      'serving',
+      '1 if this node is serving requests; 0 while it is starting or its state has diverged.',
+      () => Number(readiness.reason === null),
     );
   }
 
@@ -115,7 +118,7 @@ export class NodeMetrics {
       this.node.isStarted ? (this.database.dataSource.driver as unknown as { master?: Pool }).master : undefined;
     this.metrics.gaugeBy(
       'database_pool_connections',
-      'Connections to PostgreSQL for queries: open ones, those of them without work, and queries that wait for one.',
+      'PostgreSQL query pool, by state: open connections, idle connections, and queries waiting for a connection.',
       ['state'],
       () => {
         const { totalCount = 0, idleCount = 0, waitingCount = 0 } = pool() ?? {};
@@ -132,13 +135,13 @@ export class NodeMetrics {
     const { dataDir } = this.environment;
     this.metrics.gauge(
       'data_directory_free_bytes',
-      'What the file system of DATA_DIR has left for this user.',
+      'Space available to this user on the file system of DATA_DIR.',
       async () => {
         const { bavail, bsize } = await statfs(dataDir);
         return bavail * bsize;
       },
     );
-    this.metrics.gauge('data_directory_size_bytes', 'What the file system of DATA_DIR holds in all.', async () => {
+    this.metrics.gauge('data_directory_size_bytes', 'Total size of the file system of DATA_DIR.', async () => {
       const { blocks, bsize } = await statfs(dataDir);
       return blocks * bsize;
     });
@@ -148,7 +151,7 @@ export class NodeMetrics {
 
 async function sizeOf(directory: string): Promise<number> {
   const names = await readdir(directory);
-  // The log may delete a segment meanwhile.
+  // A segment may be deleted in the meantime.
   const sizes = names.map((name) =>
     stat(join(directory, name)).then(
       ({ size }) => size,

@@ -2,8 +2,8 @@ import type { Circuit } from '../common/resilience/circuit';
 import type { Circuits } from '../common/resilience/circuits';
 
 /**
- * A circuit for the OTLP receiver, which is asked only now and then while it is unavailable. It never repeats a call:
- * metrics are cumulative, and the SDK itself repeats spans.
+ * Creates the circuit breaker for the OTLP receiver. It never retries: metrics are cumulative, and the SDK retries
+ * spans itself.
  */
 export function otlpCircuit(circuits: Circuits, use: 'traces' | 'metrics', timeoutMs: number): Circuit {
   const bounds = { attempts: 1, failures: 3, restMs: [1_000, 30_000], atOnce: 4, waiting: 8 } as const;

@@ -16,7 +16,7 @@ const attributesOf = (values: Readonly<Record<string, unknown>>) =>
 
 const cumulative = 2;
 
-/** The registry as a request of OTLP over HTTP in JSON: the names and labels of /metrics, cumulative since the start. */
+/** Converts the registry to an OTLP/HTTP JSON request, with the names and labels of /metrics and cumulative values. */
 export async function otlpMetrics(
   registry: Registry,
   resource: Readonly<Record<string, string>>,
@@ -36,7 +36,7 @@ function dataOf({ name, type, values }: Family, at: object) {
     const dataPoints = histogramsOf(name, values).map((point) => ({ ...point, ...at }));
     return { histogram: { dataPoints, aggregationTemporality: cumulative } };
   }
-  // Quantiles of a summary are sent as plain numbers.
+  // A summary's quantiles are sent as gauges.
   const dataPoints = values
     .filter(({ value }) => Number.isFinite(value))
     .map(({ labels, value }) => ({ attributes: attributesOf(labels), asDouble: value, ...at }));
@@ -47,7 +47,7 @@ function dataOf({ name, type, values }: Family, at: object) {
 interface Growing {
   readonly labels: Sample['labels'];
   readonly bounds: number[];
-  /** Cumulative, as in Prometheus. */
+  /** Bucket counts, cumulative as in Prometheus. */
   readonly below: number[];
   count: number;
   sum: number;

@@ -1,17 +1,17 @@
 import { Histogram, Registry } from 'prom-client';
 import { QuickHistogram } from './quick-histogram';
 
-const [name, help] = ['http_request_duration_seconds', 'Time until the end of the answer.'];
+const [name, help] = ['http_request_duration_seconds', 'Time until the end of the response.'];
 const bounds = [0.001, 0.0025, 0.25, 10];
 
 const linesOf = async (registry: Registry): Promise<readonly string[]> =>
   (await registry.metrics())
     .split('\n')
-    // The order of labels says nothing.
+    // Label order is irrelevant.
     .map((line) => line.replace(/\{(.*)\}/, (_, labels: string) => `{${labels.split(',').sort().join()}}`))
     .sort();
 
-/** Two histograms that count the same: this one, and that of prom-client. */
+/** Feeds the same observations to QuickHistogram and to prom-client's histogram. */
 function both<Label extends string = never>(labelNames: readonly Label[]) {
   const [ours, theirs] = [new Registry(), new Registry()];
   const quick = new QuickHistogram(ours, { name, help, bounds, labelNames });
@@ -25,7 +25,7 @@ function both<Label extends string = never>(labelNames: readonly Label[]) {
 
 const values = [0, 0.001, 0.0010001, 0.25, 10, 11];
 
-it('counts and prints as the histogram of prom-client does', async () => {
+it("produces the same output as prom-client's histogram", async () => {
   const { observe, expectSame } = both(['method', 'route', 'status']);
   await expectSame();
   const read = { method: 'GET', route: '/v1/read/:key', status: '200' };
@@ -35,7 +35,7 @@ it('counts and prints as the histogram of prom-client does', async () => {
   await expectSame();
 });
 
-it('shows a histogram without labels from the start', async () => {
+it('reports a histogram without labels before the first observation', async () => {
   const { observe, expectSame } = both([]);
   await expectSame();
   for (const value of values) observe({}, value);

@@ -4,7 +4,7 @@ type Labels<Label extends string> = Readonly<Record<Label, string>>;
 
 interface Series<Label extends string> {
   readonly labels: Labels<Label>;
-  /** The count between each two bounds; the last one has no upper bound. */
+  /** Non-cumulative counts per bucket. The last bucket has no upper bound. */
   readonly between: Float64Array;
   count: number;
   sum: number;
@@ -18,8 +18,8 @@ export interface HistogramDescription<Label extends string> {
 }
 
 /**
- * A histogram for what happens with every read. It counts here, and prom-client prints it. That of prom-client looks up its
- * buckets by the text of their bounds, which would take a tenth of the time of a linearizable read.
+ * A histogram for observations made on every read; prom-client only formats its output. prom-client's own histogram
+ * looks up buckets by stringified bounds, which would cost 10% of a linearizable read.
  */
 export class QuickHistogram<Label extends string = never> {
   readonly #series = new Map<string, Series<Label>>();
@@ -32,11 +32,11 @@ export class QuickHistogram<Label extends string = never> {
     const { name, help, labelNames } = described;
     const get = () => Promise.resolve({ name, help, type: 'histogram', aggregator: 'sum', values: this.#values() });
     registry.registerMetric({ name, help, type: 'histogram', get } as unknown as Metric<string>);
-    // Without labels there is one series, which is shown before anything was counted.
+    // Without labels there is a single series, which is reported even before the first observation.
     if (labelNames.length === 0) this.#of({} as Labels<Label>);
   }
 
-  /** `count` events with the same value. */
+  /** Records `count` observations of the same value. */
   observe(labels: Labels<Label>, value: number, count = 1): void {
     const { bounds } = this.described;
     const series = this.#of(labels);
@@ -47,7 +47,7 @@ export class QuickHistogram<Label extends string = never> {
     series.sum += count * value;
   }
 
-  /** Most events have the same labels as the one before. */
+  /** Checks the most recent series first, because consecutive observations usually have the same labels. */
   #of(labels: Labels<Label>): Series<Label> {
     const { labelNames, bounds } = this.described;
     if (this.#latest && labelNames.every((name) => this.#latest!.labels[name] === labels[name])) return this.#latest;

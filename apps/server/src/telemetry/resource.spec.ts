@@ -1,16 +1,16 @@
 import { parseEnvironment } from '../common/settings/env';
 import { resourceOf } from './resource';
 
-describe('who tells', () => {
+describe('resourceOf', () => {
   it.each([
     [{}, 'config-guardian'],
     [{ OTEL_RESOURCE_ATTRIBUTES: 'service.name=store' }, 'store'],
     [{ OTEL_RESOURCE_ATTRIBUTES: 'service.name=store', OTEL_SERVICE_NAME: 'configs' }, 'configs'],
-  ])('%j is %s', (variables, name) => {
+  ])('with %j, names the service %s', (variables, name) => {
     expect(resourceOf(parseEnvironment(variables))['service.name']).toBe(name);
   });
 
-  it('has the attributes of the environment beside its own', () => {
+  it('merges OTEL_RESOURCE_ATTRIBUTES with the built-in attributes', () => {
     const variables = { NODE_ID: 'node-2', OTEL_RESOURCE_ATTRIBUTES: 'deployment.environment=pre%20production' };
     expect(resourceOf(parseEnvironment(variables))).toMatchObject({
       'deployment.environment': 'pre production',

@@ -3,7 +3,7 @@ import type { Environment } from '../common/settings/env';
 
 export type ResourceSettings = Pick<Environment, 'serviceName' | 'nodeId' | 'resourceAttributes'>;
 
-/** The identity of this node, the same in traces and metrics. */
+/** This node's OpenTelemetry resource attributes, shared by traces and metrics. */
 export const resourceOf = ({
   serviceName,
   nodeId,

@@ -16,7 +16,7 @@ import { Metrics } from './metrics';
 const roles: readonly LogRole[] = ['leader', 'follower', 'candidate', 'learner'];
 const circuitStates = { closed: 0, 'half-open': 1, open: 2 } as const;
 
-/** Reads the state of the node's parts when metrics are requested. */
+/** Metrics that read the state of the node's components on each scrape. */
 @Injectable()
 export class StateMetrics {
   constructor(
@@ -45,18 +45,18 @@ export class StateMetrics {
 
   #readLog(): void {
     const { metrics, node } = this;
-    this.#gauge('raft_term', 'Current term.', () => node.log.status().term);
-    this.#gauge('raft_is_leader', '1 while this node leads, else 0.', () =>
+    this.#gauge('raft_term', 'Current Raft term.', () => node.log.status().term);
+    this.#gauge('raft_is_leader', '1 if this node is the leader, otherwise 0.', () =>
       Number(node.log.status().role === 'leader'),
     );
-    this.#gauge('raft_commit_index', 'Newest log index known to be committed.', () => node.log.status().commitIndex);
-    this.#gauge('raft_applied_index', 'Newest log index that the state reflects.', () => node.applied.value);
+    this.#gauge('raft_commit_index', 'Highest log index known to be committed.', () => node.log.status().commitIndex);
+    this.#gauge('raft_applied_index', 'Highest log index applied to the state.', () => node.applied.value);
     this.#gauge(
       'raft_pending_proposals',
-      'Proposals that wait for their commit.',
+      'Proposals waiting to be committed.',
       () => node.log.status().pendingProposals,
     );
-    metrics.gaugeBy('raft_role', '1 for the role that this node has now, 0 for the others.', ['role'], () => {
+    metrics.gaugeBy('raft_role', "1 for this node's current role, 0 for the other roles.", ['role'], () => {
       const current = node.isStarted ? node.log.status().role : undefined;
       return current === undefined ? [] : roles.map((role) => [{ role }, Number(role === current)]);
     });
@@ -66,16 +66,20 @@ export class StateMetrics {
     const { node } = this;
     this.#gauge(
       'raft_flushed_index',
-      'Newest log index that PostgreSQL shows.',
+      'Highest log index written to PostgreSQL.',
       () => node.persister.status().flushedIndex,
     );
     this.#gauge(
       'persister_pending_entries',
-      'Applied entries that no synchronous commit covers yet.',
+      'Applied entries not yet covered by a synchronous PostgreSQL commit.',
       () => node.persister.status().pendingEntries,
     );
-    this.#gauge('persister_pending_bytes', 'Memory that they take, about.', () => node.persister.status().pendingBytes);
-    this.#gauge('persister_connected', '1 while the persister has its connection, else 0.', () =>
+    this.#gauge(
+      'persister_pending_bytes',
+      "Approximate memory used by the persister's pending entries.",
+      () => node.persister.status().pendingBytes,
+    );
+    this.#gauge('persister_connected', '1 if the persister is connected to PostgreSQL, otherwise 0.', () =>
       Number(node.persister.status().connected),
     );
   }
@@ -83,12 +87,12 @@ export class StateMetrics {
   #readPeers(network: PeerNetwork, comparison: StateComparison): void {
     this.#gauge(
       'state_members_apart',
-      'Members whose state hash differs from that of this node at an index that both have.',
+      "Nodes whose state hash differs from this node's at the same log index.",
       () => comparison.apart.length,
     );
     this.metrics.counterBy(
       'peer_refused_connections_total',
-      'Connections with peers that this node closed, by why.',
+      'Peer connections that this node rejected, by reason.',
       ['reason'],
       () => Object.entries(network.stats()?.refused ?? {}).map(([reason, count]) => [{ reason }, count]),
     );
@@ -98,7 +102,7 @@ export class StateMetrics {
     const uses = ['api', 'peers'] as const;
     this.metrics.gaugeBy(
       'certificate_expiry_seconds',
-      'When the certificate expires, in seconds since 1970: the first of its chain. None where TLS is not used.',
+      'Earliest expiry time in the certificate chain, as a Unix timestamp. Absent without TLS.',
       ['use'],
       () =>
         uses.flatMap((use) => {
@@ -108,7 +112,8 @@ export class StateMetrics {
     );
     this.metrics.gaugeBy(
       'certificate_refused',
-      '1 while the files of the certificate hold what cannot be used, so that the one before is shown. None where TLS is not used.',
+      '1 if the certificate files are unusable and the previous certificate is still being served, otherwise 0. ' +
+        'Absent without TLS.',
       ['use'],
       () =>
         uses.flatMap((use) => {
@@ -118,17 +123,14 @@ export class StateMetrics {
     );
   }
 
-  /** Metrics of external services. */
+  /** Metrics about calls to external services. */
   #readCircuits(circuits: Circuits): void {
-    this.metrics.gaugeBy(
-      'circuit_state',
-      '0 while calls are made, 1 while one tries whether they can be, 2 while none is made because they failed.',
-      ['to', 'use'],
-      () => circuits.all.map(({ options: { to, use }, status }) => [{ to, use }, circuitStates[status]]),
+    this.metrics.gaugeBy('circuit_state', 'Circuit breaker state: 0 closed, 1 half-open, 2 open.', ['to', 'use'], () =>
+      circuits.all.map(({ options: { to, use }, status }) => [{ to, use }, circuitStates[status]]),
     );
     this.metrics.counterBy(
       'outside_calls_total',
-      'Calls of what lies outside of the node, by how they ended; refused: not made.',
+      'Calls to external services, by outcome. "refused" means that the call was not attempted.',
       ['to', 'use', 'outcome'],
       () =>
         circuits.all.flatMap(({ options: { to, use }, counts }) =>
@@ -137,20 +139,22 @@ export class StateMetrics {
     );
   }
 
-  /** Metrics of the copy in Redis; 0 on nodes that do not write it. */
+  /** Redis mirror metrics, which are 0 on nodes that do not write the mirror. */
   #readMirror(mirror: Mirror): void {
     const { metrics } = this;
     metrics.gauge(
       'mirror_lag_seconds',
-      'For how long Redis has not held every change, on the node that writes them.',
+      'How long the Redis mirror has been behind. Reported by the node that writes it.',
       () => Math.max(0, mirror.status.behindMs / 1_000),
     );
-    metrics.gauge('mirror_index', 'Every change up to this log index is in Redis, on the node that writes them.', () =>
-      Number(mirror.status.index),
+    metrics.gauge(
+      'mirror_index',
+      'Log index up to which all changes are in Redis. Reported by the node that writes the mirror.',
+      () => Number(mirror.status.index),
     );
     metrics.gauge(
       'mirror_pending_changes',
-      'Configs whose last change is not in Redis yet.',
+      'Configs whose latest change is not yet in Redis.',
       () => mirror.status.pendingChanges,
     );
     metrics.counter('mirror_changes_total', 'Changes written to Redis.', () => mirror.status.writtenChanges);
@@ -158,15 +162,15 @@ export class StateMetrics {
 
   #readWorkers(workers: ReadWorkers): void {
     const { metrics } = this;
-    metrics.gauge('read_workers', 'Read workers that take connections.', () => workers.living);
+    metrics.gauge('read_workers', 'Read workers that are accepting connections.', () => workers.living);
     metrics.counter(
       'read_worker_answers_total',
-      'Reads that read workers answered themselves; all others they passed on to the node.',
+      'Reads served by read workers without forwarding to the node.',
       () => workers.answered,
     );
     metrics.counter(
       'read_worker_restarts_total',
-      'Read workers that ended without being told to, and were replaced.',
+      'Read workers that exited unexpectedly and were replaced.',
       () => workers.restarts,
     );
   }
@@ -174,13 +178,13 @@ export class StateMetrics {
   #readWatchers(watchers: Watchers): void {
     this.metrics.gaugeBy(
       'watchers',
-      'Clients that wait for changes on this node: open streams, and reads that wait.',
+      'Clients watching for changes on this node: open streams and long polls.',
       ['kind'],
       () => Object.entries(watchers.counts).map(([kind, count]) => [{ kind }, count]),
     );
     this.metrics.counter(
       'watchers_cut_off_total',
-      'Streams that were ended because too much waited for a client that did not read.',
+      'Watch streams closed because the client was not reading fast enough.',
       () => watchers.cutOffs,
     );
   }
@@ -188,14 +192,11 @@ export class StateMetrics {
   #readWebhooks(webhooks: WebhookSender): void {
     this.#gauge(
       'webhooks_failing',
-      'Webhooks whose receiver has accepted nothing since its last failure, on the node that leads.',
+      'Webhooks with no successful delivery since their last failure. Reported by the leader.',
       () => webhooks.failing,
     );
-    this.metrics.counterBy(
-      'webhook_attempts_total',
-      'Messages sent to receivers of webhooks, by how they answered.',
-      ['outcome'],
-      () => attemptOutcomes.map((outcome) => [{ outcome }, webhooks.attempts[outcome]]),
+    this.metrics.counterBy('webhook_attempts_total', 'Webhook delivery attempts, by outcome.', ['outcome'], () =>
+      attemptOutcomes.map((outcome) => [{ outcome }, webhooks.attempts[outcome]]),
     );
   }
 
@@ -203,7 +204,7 @@ export class StateMetrics {
     const { metrics, node } = this;
     metrics.gaugeBy(
       'program_tokens',
-      'Tokens for programs, the same on every node; expiring: within a week.',
+      'API tokens, by state; "expiring" means within a week. The same on every node.',
       ['state'],
       () =>
         node.isStarted
@@ -212,7 +213,7 @@ export class StateMetrics {
     );
   }
 
-  /** Log, state and persister exist only once the node has started. */
+  /** The log, state and persister exist only after the node has started. */
   #gauge(name: string, help: string, value: () => number): void {
     this.metrics.gauge(name, help, () => (this.node.isStarted ? value() : undefined));
   }

@@ -102,7 +102,7 @@ describe('/metrics', () => {
     return Number(line?.split(' ').at(-1) ?? 0);
   };
 
-  it('is text in the format of Prometheus with the values of the process, the log and the persister', async () => {
+  it('returns process, log and persister metrics in the Prometheus text format', async () => {
     const { text, headers } = await server().get('/metrics').expect(200);
     expect(headers['content-type']).toMatch(/^text\/plain; version=0\.0\.4/);
     expect(text).toMatch(/^process_cpu_seconds_total /m);
@@ -137,7 +137,7 @@ describe('/metrics', () => {
       expect(text).toContain(`\nconfig_guardian_${name} ${value}\n`);
   });
 
-  it('counts what read workers answered with the requests of the node', async () => {
+  it('includes requests served by read workers', async () => {
     const labels = { method: 'GET', route: '/v1/read/:apiKey/:key', status: '200' };
     tellCounts([
       { ...labels, count: 40, seconds: 0.02 },
@@ -157,7 +157,7 @@ describe('/metrics', () => {
     expect(counted(await metrics(), 'GET', '/v1/read/:apiKey/:key', 200)).toBe(43);
   });
 
-  it('counts requests by the pattern of the route: no path, no API key', async () => {
+  it('labels requests by route pattern, never by path or API key', async () => {
     for (let time = 0; time < 3; time++) await server().get(`/v1/read/${apiKey}/app-${time}`).expect(200);
     await server().get('/v1/read/teapot').expect(418);
     await server().get(`/nowhere/${apiKey}`).expect(404);
@@ -169,14 +169,14 @@ describe('/metrics', () => {
     expect(text).not.toContain('app-1');
   });
 
-  it('counts requests that a middleware refused before any route', async () => {
+  it('counts requests that middleware rejected before routing', async () => {
     await server().post('/v1/read').set('x-refuse', '1').expect(413);
     const text = await metrics();
     expect(counted(text, 'POST', 'none', 413)).toBe(1);
     expect(text).toContain('\nconfig_guardian_http_problems_total{code="payload-too-large"} 1\n');
   });
 
-  it('keeps the metrics of two applications in one process apart', async () => {
+  it('keeps the metrics of two applications in one process separate', async () => {
     const other = await anApplication();
     await server().get('/v1/read/teapot');
     const { text } = await request(other.getHttpServer()).get('/metrics').expect(200);
@@ -184,7 +184,7 @@ describe('/metrics', () => {
     expect(counted(text, 'GET', '/v1/read/teapot', 418)).toBe(0);
   });
 
-  it('counts commands by type and outcome, a repeated one once', async () => {
+  it('counts commands by type and outcome, and a duplicate only once', async () => {
     const machine = aMachineWithUsers();
     const commands = app.get(CommandMetrics);
     const user = { userId: 'new', email: 'new@example.com', name: null, passwordHash: '-', isAdmin: false };
@@ -200,8 +200,8 @@ describe('/metrics', () => {
   });
 });
 
-describe('the labels of a request', () => {
-  it('have a bound, whatever a client sends', () => {
+describe('request labels', () => {
+  it('have bounded cardinality, whatever a client sends', () => {
     expect(methodLabel({ method: 'PATCH' })).toBe('PATCH');
     expect(methodLabel({ method: 'PROPFIND' })).toBe('other');
     expect(routeLabel({ url: '/secret' })).toBe('none');

@@ -5,12 +5,12 @@ interface RouterLayer {
   match(path: string): boolean;
 }
 
-/** The methods that controllers declare. Layers for every method are middleware. */
+/** The methods that controllers can declare. A layer that handles every method is middleware. */
 const declarable = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE'] as const;
 
 /**
- * Returns the methods of a path, for the Allow header of 405; empty for an unknown path. Asks the router of Express, so
- * that no route is listed twice. HEAD is allowed where GET is.
+ * Returns a path's methods for the Allow header of a 405, or an empty list for an unknown path. Reads them from the
+ * Express router, so there is no second route list to maintain. GET implies HEAD.
  */
 export function allowedMethods(request: Request): readonly string[] {
   const { stack } = (request.app as unknown as { readonly router: { readonly stack: readonly RouterLayer[] } }).router;

@@ -21,31 +21,31 @@ interface Resource {
 type EtagOf<Shown> = (resource: Shown) => string;
 
 /**
- * Answers 201 with the Location of the new resource. A null location means that nothing was created, as requested:
- * then the status is 200.
+ * Responds with 201 and the new resource's Location. A null location means that the request asked not to create
+ * anything, and the status is 200.
  */
 export const CreatedAt = <Shown>(location: (shown: Shown) => string | null) =>
   applyDecorators(HttpCode(201), SetMetadata(locationOf, location));
 
-/** Answers 201 with Location and ETag of the new resource. */
+/** Responds with 201 and the new resource's Location and ETag. */
 export const Created = <Shown extends Resource>(location: (resource: Shown) => string, etag?: EtagOf<Shown>) =>
   applyDecorators(CreatedAt(location), Tagged(etag));
 
 /**
- * The answer is a resource with `modIndex`: it gets an ETag, and GET respects If-None-Match. Pass `etag` when the
- * resource shows something that changes without `modIndex`.
+ * Adds an ETag based on the resource's `modIndex`, and makes GET honour If-None-Match. Pass `etag` if the response
+ * includes data that can change while `modIndex` does not.
  */
 export const Tagged = <Shown extends Resource>(etag: EtagOf<Shown> = ({ modIndex }) => etagOf(modIndex)) =>
   SetMetadata(tagged, etag);
 
-const unhurried = Symbol('takes its time');
+const unhurried = Symbol('long-running');
 
-/** The route may take longer than REQUEST_TIMEOUT, and limits its own time. */
+/** Exempts the route from REQUEST_TIMEOUT. It must enforce its own timeout. */
 export const TakesItsTime = () => SetMetadata(unhurried, true);
 
 /**
- * Ends late answers with a timeout, and adds headers about the state behind an answer: X-Config-Index, the age of a
- * state that was not confirmed for this read, and for a resource ETag and Location.
+ * Enforces the request deadline and sets the headers that describe the state behind a response: X-Config-Index,
+ * X-Config-Age for local reads, and ETag and Location for resources.
  */
 export class AnswerInterceptor implements NestInterceptor {
   constructor(
@@ -63,11 +63,12 @@ export class AnswerInterceptor implements NestInterceptor {
     const etag = this.reflector.get<EtagOf<Resource> | undefined>(tagged, execution.getHandler());
     const request = execution.switchToHttp().getRequest<ContextRequest>();
     const isRead = isReading(request);
-    // An answer from history may be older than the state is by the time it is ready.
+    // Capture the index first: the state may advance while a response is read from the history.
     const indexBefore = this.appliedIndex();
     const confirmedAt = performance.now() - (isLocalRead(request) ? this.stateAgeMs() : Infinity);
     const { deadline } = request.context;
-    // One interceptor for both tasks: each further one costs an async resource and a chain of observables per request.
+    // One interceptor does both jobs, because each extra interceptor costs an async resource and an observable chain
+    // per request.
     const handled: Promise<unknown> = lastValueFrom(next.handle(), { defaultValue: undefined });
     const takesItsTime = this.reflector.get<boolean | undefined>(unhurried, execution.getHandler()) ?? false;
     const answer = takesItsTime ? handled : answerInTime(deadline, handled);
@@ -76,11 +77,11 @@ export class AnswerInterceptor implements NestInterceptor {
         if (response.headersSent) return body;
         if (!response.hasHeader('X-Config-Index'))
           response.setHeader('X-Config-Index', String(isRead ? indexBefore : this.appliedIndex()));
-        // Answers that needed an access token are private, and must not be cached.
+        // Authenticated responses are private and must not be cached.
         if (request.context.actorId !== null && !response.hasHeader('Cache-Control'))
           response.setHeader('Cache-Control', 'private, no-store');
         if (confirmedAt > -Infinity) response.setHeader('X-Config-Age', configAge(performance.now() - confirmedAt));
-        // A deletion that was only asked what it would do.
+        // A dry-run delete returns a preview in the body.
         if (response.statusCode === 204 && body !== undefined) response.status(200);
         const place = location?.(body);
         if (place === null) response.status(200);
@@ -92,14 +93,14 @@ export class AnswerInterceptor implements NestInterceptor {
   }
 }
 
-/** Checks If-None-Match here, because Express does not know the ETags of the other content codings. */
+/** Evaluates If-None-Match here, because Express does not know the ETags of other content codings. */
 function tellEtag(request: ContextRequest, response: Response, etag: string): void {
   const known = isReading(request) ? matchEtag(request.headers['if-none-match'], etag) : undefined;
   response.setHeader('ETag', known ?? etag);
   Object.defineProperty(request, 'fresh', { value: known !== undefined });
 }
 
-/** `JSON.stringify`, which Express uses, would change numbers in contents. */
+/** Express uses `JSON.stringify`, which would alter numbers in config contents. */
 function toJson(body: unknown, response: Response): unknown {
   if (typeof body !== 'object' || body === null || body instanceof StreamableFile) return body;
   if (isLong(body)) return longAnswer(body);
@@ -116,10 +117,13 @@ const isLocalRead = (request: ContextRequest): boolean =>
 const hasModIndex = (body: unknown): body is Resource =>
   typeof body === 'object' && body !== null && 'modIndex' in body;
 
-/** Handlers that respect the deadline report what they were waiting for, so they get a little more time. */
+/** Handlers that honour the deadline report what they were waiting for, so give them a moment to do so. */
 const graceMs = 100;
 
-/** Answers in time whatever the handler waits for: `timeout` if nothing was proposed, `outcome-unknown` afterwards. */
+/**
+ * Rejects at the deadline even if the handler is stuck: with `timeout` if nothing was proposed, otherwise with
+ * `outcome-unknown`.
+ */
 export function answerInTime<T>(deadline: Deadline, answer: Promise<T>): Promise<T> {
   const end = Deadline.after(deadline.remainingMs + graceMs);
   return beforeDeadline(end, answer, () => reject(deadline.hasProposed ? 'outcome-unknown' : 'timeout'));

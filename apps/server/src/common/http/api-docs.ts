@@ -33,14 +33,14 @@ const consistency = applyDecorators(
     required: false,
     enum: ['linearizable', 'local'],
     description:
-      'linearizable (default): never older than the newest acknowledged write. local: the state of the node asked.',
+      "`linearizable` (default) reflects every acknowledged write. `local` reads this node's state, which may be stale.",
   }),
   ApiQuery({
     name: 'maxStaleness',
     required: false,
     type: String,
     example: '500ms',
-    description: 'With consistency=local: refuse when the state may be older than this.',
+    description: "With `consistency=local`: fail if the node's state may be older than this.",
   }),
   ApiQuery({
     name: 'minIndex',
@@ -51,31 +51,31 @@ const consistency = applyDecorators(
 );
 
 const index = {
-  'X-Config-Index': { description: 'The log index that the answer reflects.', schema: { type: 'integer' as const } },
+  'X-Config-Index': { description: 'The log index that the response reflects.', schema: { type: 'integer' as const } },
 };
 export const age = {
   'X-Config-Age': {
-    description: 'With consistency=local: the milliseconds for which newer writes may be missing from the answer.',
+    description: 'With `consistency=local`: the maximum staleness of the response, in milliseconds.',
     schema: { type: 'integer' as const },
   },
 };
-const etag = { ETag: { description: 'For If-Match and If-None-Match.', schema: { type: 'string' as const } } };
+const etag = { ETag: { description: 'Use with If-Match and If-None-Match.', schema: { type: 'string' as const } } };
 
 const conditional = applyDecorators(
   ApiHeader({
     name: 'If-None-Match',
     required: false,
-    description: 'The ETag of an earlier answer: 304 when it still holds.',
+    description: 'The ETag of an earlier response. Returns 304 if it is still current.',
     schema: { type: 'string' },
   }),
   ApiResponse({
     status: 304,
-    description: 'The ETag in If-None-Match still holds; no body.',
+    description: 'Not modified: the ETag in If-None-Match is still current.',
     headers: { ...index, ...etag },
   }),
 );
 
-/** A route that answers from the state: 200 with this shape. The query DTO of a list route documents its parameters. */
+/** Documents a read route that returns 200 with `type`. List routes document their parameters in their query DTO. */
 export function Reads(
   type: Type<unknown>,
   {
@@ -97,11 +97,11 @@ const ifMatch = ApiHeader({
   name: 'If-Match',
   required: false,
   description:
-    'The ETag that you read, or a list of which any may hold: change it only if it is still that. A failure is 412.',
+    "Apply the change only if the resource's current ETag is this one, or one in this list. Otherwise returns 412.",
   schema: { type: 'string', example: '"42"' },
 });
 
-/** A route that proposes a command. `status` 201 has a Location, 204 no body. */
+/** Documents a route that proposes a command. A 201 has a Location header; a 204 has no body. */
 export function Writes(
   type: Type<unknown> | null,
   {
@@ -110,12 +110,13 @@ export function Writes(
     takesIfMatch = codes.includes('version-conflict'),
   }: { status?: 200 | 201 | 204; problems?: readonly ProblemCode[]; takesIfMatch?: boolean } = {},
 ) {
-  const location = { Location: { description: 'Where the new resource is.', schema: { type: 'string' as const } } };
+  const location = { Location: { description: 'The URL of the new resource.', schema: { type: 'string' as const } } };
   return applyDecorators(
     ApiHeader({
       name: 'Idempotency-Key',
       required: false,
-      description: 'Names the request: repeated with the same key it gives the first outcome again.',
+      description:
+        'A unique key that makes the request safe to retry. A retry with the same key returns the original result.',
       schema: { type: 'string', maxLength: 255 },
     }),
     ...(takesIfMatch ? [ifMatch] : []),
@@ -133,7 +134,7 @@ const binary = { schema: { type: 'string' as const, format: 'binary' } };
 
 const anyObject = { schema: { type: 'object' as const, additionalProperties: true } };
 
-/** A route that answers from the state with a stream of bytes. */
+/** Documents a read route that streams its response. */
 export function ReadsStream(
   media: string | readonly string[],
   {
@@ -162,7 +163,7 @@ export function ReadsStream(
   );
 }
 
-/** A route that takes a stream of bytes, and answers with this shape. */
+/** Documents a route that accepts a byte stream and returns `type`. */
 export function TakesStream(
   media: string | readonly string[],
   type: Type<unknown>,
@@ -177,7 +178,7 @@ export function TakesStream(
   );
 }
 
-/** A page of items; declared once for each kind of item. */
+/** Creates the page DTO for an item type. Call it once per type. */
 export function PageOf<Item>(item: Type<Item>) {
   class PageDto {
     @ApiProperty({ type: [item] })
@@ -186,7 +187,7 @@ export function PageOf<Item>(item: Type<Item>) {
     @ApiProperty({
       type: String,
       nullable: true,
-      description: 'Give it as `cursor` for the next page; null on the last one.',
+      description: 'Pass as `cursor` to get the next page. Null on the last page.',
     })
     readonly nextCursor: string | null;
   }

@@ -1,13 +1,13 @@
 import { boundsOf } from './bounded-connections';
 
-describe('the bounds of connections', () => {
+describe('the connection limit', () => {
   it.each([
-    ['as many as are set', 1, 1_000_000, 20_000],
-    ['the share of a process', 3, 1_000_000, 6_667],
-    ['no more than leave files to the node', 1, 1_024, 768],
-    ['half of very few files', 1, 100, 50],
-    ['as many as are set where nobody knows', 1, Infinity, 20_000],
-  ])('are %s', (_what, processes, files, most) => {
+    ['is the configured maximum', 1, 1_000_000, 20_000],
+    ['is divided among the processes', 3, 1_000_000, 6_667],
+    ['reserves file descriptors for the node', 1, 1_024, 768],
+    ['is half of a very low file limit', 1, 100, 50],
+    ['is the configured maximum when the file limit is unknown', 1, Infinity, 20_000],
+  ])('%s', (_what, processes, files, most) => {
     expect(boundsOf({ maxConnections: 20_000, maxConnectionsPerAddress: null }, processes, files).most).toBe(most);
   });
 });

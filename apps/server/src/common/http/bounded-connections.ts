@@ -11,10 +11,12 @@ export interface ConnectionBounds {
 
 type Limits = Pick<Environment, 'maxConnections' | 'maxConnectionsPerAddress'>;
 
-/** Open files reserved for the log, the database, peers and threads: without them the node would have to stop. */
+/**
+ * File descriptors reserved for the log, the database, peers and threads. The node would have to stop if it ran out.
+ */
 const ownFiles = 256;
 
-/** The system's limit of open files for this process; Infinity if it is unknown. */
+/** Returns this process's open-file limit, or Infinity if it is unknown. */
 function mostFiles(): number {
   try {
     return Number(/^Max open files +(\d+)/m.exec(readFileSync('/proc/self/limits', 'utf8'))?.[1] ?? Infinity);
@@ -23,7 +25,7 @@ function mostFiles(): number {
   }
 }
 
-/** Divides the limits among the processes. Each connection is an open file. */
+/** Divides the limits among the processes. Each connection uses one file descriptor. */
 export const boundsOf = (
   { maxConnections, maxConnectionsPerAddress }: Limits,
   processes = 1,
@@ -34,16 +36,15 @@ export const boundsOf = (
 });
 
 /**
- * Closes connections beyond the bounds before reading a byte of them, with or without TLS. `maxConnections` of the
- * server does not work here: the node distributes connections to its read workers, and one that all of them refuse
- * would go round for ever.
+ * Closes excess connections before reading from them, with or without TLS. `server.maxConnections` does not work here:
+ * the node distributes connections to its read workers, and a connection that they all reject would circulate forever.
  */
 export function boundConnections(server: Server, bounds: ConnectionBounds): void {
-  // In front of TLS and HTTP, which listen too.
+  // Run before the TLS and HTTP listeners.
   server.prependListener('connection', limitConnections(bounds));
 }
 
-/** Returns a listener for new connections that closes one when there are too many. */
+/** Returns a connection listener that closes connections over the limit. */
 export function limitConnections({ most, mostPerAddress }: ConnectionBounds): (connection: Socket) => void {
   const byAddress = new Map<string, number>();
   let open = 0;

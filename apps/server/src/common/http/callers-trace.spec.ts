@@ -10,6 +10,6 @@ it.each([
   [`00-${traceId.toUpperCase()}-${spanId}-01`, undefined],
   [`00-cfg_secret-${spanId}-01`, undefined],
   [undefined, undefined],
-])('the trace of %s is %s', (traceparent, trace) => {
+])('parses traceparent %s as trace ID %s', (traceparent, trace) => {
   expect(callersTrace({ traceparent })?.trace_id).toBe(trace);
 });

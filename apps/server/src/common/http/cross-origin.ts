@@ -2,33 +2,32 @@ import type { IncomingMessage } from 'node:http';
 
 type Header = readonly [name: string, value: string];
 
-/** The response headers that pages of another origin may read. */
+/** The response headers that cross-origin pages may read. */
 const exposedHeaders = [
   ...['ETag', 'Location', 'RateLimit-Limit', 'RateLimit-Remaining', 'RateLimit-Reset'],
   ...['Retry-After', 'X-Config-Age', 'X-Config-Index', 'X-Config-Scope', 'X-Request-Id'],
 ];
 
-/** Browsers ask again after five seconds unless they are told for how long an answer holds. */
+/** Without Access-Control-Max-Age, browsers repeat the preflight after five seconds. */
 const preflightSeconds = 600;
 
 const isForAll = (corsOrigins: readonly string[]): boolean => corsOrigins.includes('*');
 
-/** For the middleware that answers preflights too. */
+/** Options for the CORS middleware, which also handles preflights. */
 export const corsOptions = (corsOrigins: readonly string[]) => ({
   origin: isForAll(corsOrigins) ? '*' : [...corsOrigins],
   exposedHeaders,
   maxAge: preflightSeconds,
 });
 
-/** Whether answers depend on the Origin header. */
+/** Whether responses depend on the Origin header. */
 export const variesByOrigin = (corsOrigins: readonly string[] | null): boolean =>
   corsOrigins !== null && !isForAll(corsOrigins);
 
-/** A browser asks whether a page may send a request. */
 export const isPreflight = ({ method, headers }: IncomingMessage): boolean =>
   method === 'OPTIONS' && headers['access-control-request-method'] !== undefined;
 
-/** The headers that the same middleware adds to a preflight response, besides those of any other response. */
+/** The extra headers that the CORS middleware adds to a preflight response. */
 export function preflightHeaders(corsOrigins: readonly string[], { headers }: IncomingMessage): readonly Header[] {
   const asked = headers['access-control-request-headers'];
   return [
@@ -41,8 +40,8 @@ export function preflightHeaders(corsOrigins: readonly string[], { headers }: In
 }
 
 /**
- * The headers that the same middleware sets on any other response, by the Origin of the request. The entry for
- * undefined is for all origins that are not listed, and for requests without one.
+ * The headers that the CORS middleware sets on other responses, keyed by request Origin. The `undefined` entry covers
+ * unlisted origins and requests without an Origin.
  */
 export function crossOriginHeaders(
   corsOrigins: readonly string[] | null,

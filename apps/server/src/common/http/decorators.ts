@@ -2,7 +2,7 @@ import { createParamDecorator, SetMetadata } from '@nestjs/common';
 import type { ExecutionContext } from '@nestjs/common';
 import type { ContextRequest, RequestContext } from './request-context';
 
-/** The context of the request: the caller, the deadline and the ids. */
+/** Injects the request context: the caller, the deadline and the IDs. */
 export const Ctx = createParamDecorator(
   (_data: unknown, execution: ExecutionContext): RequestContext =>
     execution.switchToHttp().getRequest<ContextRequest>().context,
@@ -10,5 +10,5 @@ export const Ctx = createParamDecorator(
 
 export const publicRoute = Symbol('public route');
 
-/** The route needs no access token. */
+/** Marks a route that needs no access token. */
 export const Public = () => SetMetadata(publicRoute, true);

@@ -3,21 +3,28 @@ import { ApiPropertyOptional } from '@nestjs/swagger';
 import { IsFlag } from './is-flag';
 import { nameProperty, StampedDto } from './stamped.dto';
 
-/** In the query of a list: the deleted things instead of those that are there. */
+/** A list query flag that selects deleted items instead of live ones. */
 export const TakesDeleted = (description: string) =>
   applyDecorators(ApiPropertyOptional({ type: Boolean, default: false, description }), IsFlag());
 
-/** A stored resource that can be brought back when it was deleted. */
+/** A resource that can be restored after deletion. */
 export abstract class RestorableDto extends StampedDto {
-  @ApiPropertyOptional({ format: 'date-time', description: 'Only with `deleted=true`.' })
+  @ApiPropertyOptional({ format: 'date-time', description: 'When it was deleted. Only with `deleted=true`.' })
   readonly deletedAt?: string;
 
-  @ApiPropertyOptional({ type: String, nullable: true, description: 'Only with `deleted=true`: a user id.' })
+  @ApiPropertyOptional({
+    type: String,
+    nullable: true,
+    description: 'The ID of the user who deleted it. Only with `deleted=true`.',
+  })
   readonly deletedBy?: string | null;
 
-  @ApiPropertyOptional({ ...nameProperty, description: 'Only with `deleted=true`: who that is.' })
+  @ApiPropertyOptional({
+    ...nameProperty,
+    description: 'The name of the user who deleted it. Only with `deleted=true`.',
+  })
   readonly deletedByName?: string | null;
 
-  @ApiPropertyOptional({ format: 'date-time', description: 'Only with `deleted=true`: the end of that.' })
+  @ApiPropertyOptional({ format: 'date-time', description: 'The deadline for restoring it. Only with `deleted=true`.' })
   readonly restorableUntil?: string;
 }

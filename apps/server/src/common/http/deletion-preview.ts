@@ -9,47 +9,59 @@ export class AffectedEnvironmentDto {
   @ApiProperty({ example: 'production' })
   readonly name: string;
 
-  @ApiProperty({ type: 'integer', example: 12, description: 'Of its configs, how many the deletion concerns.' })
+  @ApiProperty({ type: 'integer', example: 12, description: 'The number of its configs that the deletion affects.' })
   readonly configs: number;
 
-  @ApiProperty({ type: 'integer', example: 7, description: 'The running processes that are connected to it.' })
+  @ApiProperty({ type: 'integer', example: 7, description: 'The number of instances connected to it.' })
   readonly instances: number;
 }
 
-/** What a deletion would take away. */
+/** The result of a dry-run delete. */
 export class DeletionPreviewDto {
-  @ApiProperty({ example: 'checkout', description: 'What would be deleted: a name, key, address or URL.' })
+  @ApiProperty({ example: 'checkout', description: 'The name, key, email address or URL of the resource.' })
   readonly name: string;
 
   @ApiPropertyOptional({
     example: '7f8a1f0e-8a52-4a6c-9d55-0d7c7c0f1a22',
-    description: 'The project in which it is. Schemas, users and projects are in none.',
+    description: 'The project that contains the resource. Absent for schemas, users and projects.',
   })
   readonly projectId?: string;
 
-  @ApiPropertyOptional({ example: 'production', description: 'The name of this project, or of this environment.' })
+  @ApiPropertyOptional({ example: 'production', description: 'The name of that project or environment.' })
   readonly projectName?: string;
 
-  @ApiPropertyOptional({ example: 'checkout', description: 'Only in an environment: the project that it belongs to.' })
+  @ApiPropertyOptional({
+    example: 'checkout',
+    description: 'The name of the base project. Only for resources in an environment.',
+  })
   readonly parentName?: string;
 
-  @ApiProperty({ type: 'integer', example: 12, description: 'The configs that go, without those of environments.' })
+  @ApiProperty({
+    type: 'integer',
+    example: 12,
+    description: 'The number of configs that would be deleted, excluding those in environments.',
+  })
   readonly configs: number;
 
   @ApiProperty({
     type: [AffectedEnvironmentDto],
     description:
-      'With a project its environments go too. A config stays in those that got it from here, until the deletion is promoted.',
+      'The affected environments. Deleting a project also deletes its environments. A deleted config remains in ' +
+      'the environments it was promoted to until the deletion is promoted too.',
   })
   readonly environments: readonly AffectedEnvironmentDto[];
 
-  @ApiProperty({ type: 'integer', example: 9, description: 'The running processes that use it, in environments too.' })
+  @ApiProperty({
+    type: 'integer',
+    example: 9,
+    description: 'The number of instances that use the resource, including in environments.',
+  })
   readonly instances: number;
 
   @ApiPropertyOptional({
     type: [String],
     example: ['node-3'],
-    description: 'Nodes that could not be asked who is connected to them. More processes than `instances` may use it.',
+    description: 'Nodes that could not be queried for their instances. If any are listed, `instances` may be too low.',
   })
   readonly unreachableNodes?: readonly string[];
 
@@ -59,32 +71,38 @@ export class DeletionPreviewDto {
     nullable: true,
     example: '2026-02-01T12:00:00.000Z',
     description:
-      'Until when it can be brought back, if it is deleted now; null if it cannot. A config can be as long as its project exists, which is the year 9999 here.',
+      'The deadline for restoring the resource if it is deleted now, or null if it cannot be restored. A config ' +
+      'can be restored for as long as its project exists, which is shown as the year 9999.',
   })
   readonly restorableUntil: string | null;
 }
 
-/** Of things whose revisions stay for as long as their project exists. */
+/** `restorableUntil` for resources whose revisions are kept as long as their project exists. */
 export const withoutEnd = '9999-12-31T23:59:59.999Z';
 
-/** Of something that no running process uses itself. */
+/** The preview for a resource that instances do not use directly. */
 export const unusedPreview = (name: string, restorableUntil: string | null = null): DeletionPreviewDto => ({
-  ...{ name, configs: 0, environments: [], instances: 0, restorableUntil },
+  name,
+  configs: 0,
+  environments: [],
+  instances: 0,
+  restorableUntil,
 });
 
-/** Documents a deletion that can be asked what it would do. */
+/** Documents a DELETE route that supports `dryRun`. */
 export const ShowsDeletion = () =>
   applyDecorators(
     ApiQuery({
       name: 'dryRun',
       required: false,
       schema: { type: 'boolean', default: false },
-      description: 'Delete nothing: say what would go, and who uses it. If-Match is not looked at.',
+      description:
+        'Preview what would be deleted and which instances use it, without deleting anything. If-Match is ignored.',
     }),
-    ApiResponse({ status: 200, type: DeletionPreviewDto, description: 'With `dryRun`: what would be deleted.' }),
+    ApiResponse({ status: 200, type: DeletionPreviewDto, description: 'With `dryRun`: a preview of the deletion.' }),
   );
 
-/** The query of a deletion that takes nothing else. `ShowsDeletion` documents it. */
+/** The query of a DELETE route whose only parameter is `dryRun`. Documented by `ApiDeletionPreview`. */
 export class DryRunQuery {
   @IsFlag()
   readonly dryRun?: boolean;

@@ -1,6 +1,6 @@
 import { matchEtag } from './etag';
 
-describe('the ETag by which a caller knows an answer', () => {
+describe('matchEtag', () => {
   it.each([
     ['"42"', '"42"'],
     ['W/"42"', '"42"'],
@@ -19,9 +19,9 @@ describe('the ETag by which a caller knows an answer', () => {
     ['"420"', undefined],
     ['', undefined],
     [undefined, undefined],
-  ])('%j: %s', (header, expected) => expect(matchEtag(header, '"42"')).toBe(expected));
+  ])('for If-None-Match %j returns %s', (header, expected) => expect(matchEtag(header, '"42"')).toBe(expected));
 
-  it('is the one that would be sent, when the caller has that too', () => {
+  it('prefers the ETag that would be sent when several match', () => {
     expect(matchEtag('"42", "42-br", "42-gzip"', '"42"', '"42-gzip"')).toBe('"42-gzip"');
     expect(matchEtag('*', '"42"', '"42-gzip"')).toBe('"42-gzip"');
     expect(matchEtag('"42-br", "42"', '"42"', '"42-gzip"')).toBe('"42-br"');

@@ -1,13 +1,13 @@
 /**
- * The ETag of a resource: the log index of its last change, and anything else it shows that changes without one, such
- * as the caller's role.
+ * Builds a resource's ETag from the log index of its last change. `variant` covers data that can change independently
+ * of that index, such as the caller's role.
  */
 export const etagOf = (modIndex: number, shown: string | number | null = null): string =>
   shown === null ? `"${modIndex}"` : `"${modIndex}.${shown}"`;
 
 /**
- * `"42"` and, of the same bytes compressed, `"42-gzip"`: two representations never share a strong ETag (RFC 9110,
- * section 8.8.3.3).
+ * Appends the content coding, turning `"42"` into `"42-gzip"`: two representations must not share a strong ETag (RFC
+ * 9110, section 8.8.3.3).
  */
 export const etagIn = (etag: string, coding: string | null): string =>
   coding === null ? etag : `${etag.slice(0, -1)}-${coding}"`;
@@ -16,7 +16,7 @@ const codings = ['br', 'gzip', 'deflate'] as const;
 
 const own = new RegExp(`^([1-9]\\d{0,15})(?:\\.\\w+)?(?:-(?:${codings.join('|')}))?$`);
 
-/** Reads the log index from an ETag of `etagOf` in any content coding; undefined for any other ETag. */
+/** Extracts the log index from an ETag built by `etagOf`, in any content coding. Returns undefined for other ETags. */
 export function modIndexIn(opaque: string): number | undefined {
   const [, modIndex] = own.exec(opaque) ?? [];
   return modIndex === undefined ? undefined : Number(modIndex);
@@ -25,8 +25,8 @@ export function modIndexIn(opaque: string): number | undefined {
 const tag = /(?:W\/)?("[\x21\x23-\x7e\x80-\xff]*")/g;
 
 /**
- * Returns the ETag in If-None-Match that matches the response (RFC 9110, section 13.1.2: weak comparison; `*` matches
- * any), in this or another content coding. The 304 repeats it, because a cache finds its copy by it.
+ * Returns the ETag in If-None-Match that matches the response in any content coding (RFC 9110, section 13.1.2: weak
+ * comparison, and `*` matches anything). The 304 echoes it, because caches use it to find their copy.
  */
 export function matchEtag(ifNoneMatch: string | undefined, plain: string, sent = plain): string | undefined {
   if (ifNoneMatch === undefined) return undefined;
@@ -38,6 +38,9 @@ export function matchEtag(ifNoneMatch: string | undefined, plain: string, sent =
   return named.includes(sent) ? sent : named[0];
 }
 
-/** Whether If-None-Match names this ETag, in any content coding. Then the answer is 304, without further checks. */
+/**
+ * Whether If-None-Match explicitly lists this ETag, in any content coding. If so, the response is 304 without further
+ * checks.
+ */
 export const namesEtag = (ifNoneMatch: string | undefined, plain: string): boolean =>
   ifNoneMatch?.trim() !== '*' && matchEtag(ifNoneMatch, plain) !== undefined;

@@ -1,6 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 
-/** Whether the request comes from an EventSource of a browser, or from a library that works like it. */
+/** Whether the request comes from a browser's EventSource or a compatible library. */
 export const isEventSource = ({ method, url = '', headers }: IncomingMessage): boolean =>
   method === 'GET' &&
   /^\/v1\/watch(?:[/?]|$)/i.test(url) &&
@@ -8,9 +8,9 @@ export const isEventSource = ({ method, url = '', headers }: IncomingMessage): b
   /\bno-cache\b/.test(headers['cache-control'] ?? '');
 
 /**
- * Tells an EventSource to come back later. It would give up for good on any status but 200, but reconnects when a
- * stream ends (HTML Standard, 9.2.3). So a temporary refusal is a stream that ends at once and names a delay. There is
- * no empty line: it would end an event, and the id of the last one could be lost.
+ * Makes an EventSource retry later. It gives up permanently on any status other than 200, but reconnects when a stream
+ * ends (HTML Standard, 9.2.3), so this sends a stream that sets a retry delay and ends immediately. It omits the blank
+ * line, which would dispatch an event and could reset the last event ID.
  */
 export function tellEventSource(response: ServerResponse, code: string, retryAfterSeconds: number): void {
   response.statusCode = 200;

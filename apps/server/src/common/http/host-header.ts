@@ -1,12 +1,12 @@
 import type { IncomingMessage } from 'node:http';
 
-/** RFC 3986, 3.2.2, with a port. Empty for a target that names no host. */
+/** A host (RFC 3986, 3.2.2) with an optional port. May be empty if the request target has no host. */
 const form = /^(?:\[[0-9A-Fa-f:.]+\]|[A-Za-z0-9._~!$&'()*+,;=%-]*)(?::\d*)?$/;
 
-/** Nearly all requests name the same. */
+/** Cached, because almost all requests have the same Host. */
 let lastValid = '';
 
-/** RFC 9112, 3.2: exactly one Host, and a valid one. Node keeps the first of several and takes any text. */
+/** RFC 9112, 3.2 requires exactly one valid Host header. Node keeps the first of several and does not validate it. */
 export function namesOneHost({ httpVersion, headers: { host }, rawHeaders }: IncomingMessage): boolean {
   if (host === undefined) return httpVersion !== '1.1';
   let count = 0;

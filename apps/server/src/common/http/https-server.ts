@@ -2,10 +2,13 @@ import type { Server } from 'node:http';
 import type { Server as HttpsServer } from 'node:https';
 import type { KeyPair } from '../tls/key-pair';
 
-/** As long as for the headers of a request. */
+/** The same as the timeout for request headers. */
 const handshakeTimeout = 10_000;
 
-/** With forward secrecy and authenticated encryption, the strongest first; the default of Node has RSA key exchange, CBC and SHA-1 too. */
+/**
+ * Only ciphers with forward secrecy and authenticated encryption, strongest first. Node's default list also includes
+ * RSA key exchange, CBC and SHA-1.
+ */
 const ciphers = [
   ...['TLS_AES_256_GCM_SHA384', 'TLS_CHACHA20_POLY1305_SHA256', 'TLS_AES_128_GCM_SHA256'],
   ...['ECDHE-ECDSA-AES256-GCM-SHA384', 'ECDHE-RSA-AES256-GCM-SHA384'],
@@ -13,7 +16,10 @@ const ciphers = [
   ...['ECDHE-ECDSA-AES128-GCM-SHA256', 'ECDHE-RSA-AES128-GCM-SHA256'],
 ].join(':');
 
-/** With authorities, clients are asked for a certificate but need none: the routes that require one check it. */
+/**
+ * With a CA, the server requests a client certificate but does not require one. Routes that need it check it
+ * themselves.
+ */
 export function httpsOptions({ cert, key, ca }: KeyPair) {
   const asking = ca !== undefined && ({ ca, requestCert: true, rejectUnauthorized: false } as const);
   return { cert, key, minVersion: 'TLSv1.2', ciphers, handshakeTimeout, ...asking } as const;
@@ -24,7 +30,7 @@ export function showCertificate(server: Server, pair: KeyPair): void {
   (server as HttpsServer).setSecureContext(httpsOptions(pair));
 }
 
-/** A client without a TLS session would understand no answer. */
+/** Closes the socket after a failed handshake, because the client could not read an HTTP response. */
 export function hangUpWithoutTls(server: Server): void {
   server.prependListener('tlsClientError', (_error: Error, socket: { destroy(): void }) => socket.destroy());
 }

@@ -2,7 +2,7 @@ import { applyDecorators } from '@nestjs/common';
 import { Transform } from 'class-transformer';
 import { IsBoolean, IsOptional } from 'class-validator';
 
-/** An optional parameter of a query that is `true` or `false`. */
+/** Validates an optional boolean query parameter. */
 export const IsFlag = () =>
   applyDecorators(
     IsOptional(),

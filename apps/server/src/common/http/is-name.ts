@@ -1,7 +1,7 @@
 import { applyDecorators } from '@nestjs/common';
 import { IsString, Matches, MaxLength } from 'class-validator';
 
-/** A visible character: no white space, and no control or format character such as U+200B. */
+/** Matches any character except whitespace and control or format characters such as U+200B. */
 export const visible = /[^\s\p{Cc}\p{Cf}]/u;
 
 /** The schema of a name in the OpenAPI document. */

@@ -30,8 +30,8 @@ class Imports {
   }
 }
 
-describe('an answer with very many items', () => {
-  it.each(['gzip', 'identity'])('reaches a client that takes %s as any other JSON', async (coding) => {
+describe('a large response', () => {
+  it.each(['gzip', 'identity'])('is delivered as ordinary JSON with Accept-Encoding: %s', async (coding) => {
     const interceptor = new AnswerInterceptor(
       new Reflector(),
       () => 7,
@@ -55,20 +55,20 @@ describe('an answer with very many items', () => {
     await app.close();
   });
 
-  it('is the same JSON, in pieces between which others have their turns', async () => {
+  it('streams the same JSON in chunks', async () => {
     const { text, pieces } = await textOf(answer(20_000));
     expect(text).toBe(jsonText(answer(20_000)));
     expect(pieces).toBeGreaterThan(10);
   });
 
-  it('is told from an ordinary one by its lists, wherever in it they are', () => {
+  it('is detected by the size of its arrays, including nested ones', () => {
     expect([answer(200), { items: Array(200).fill('x') }, { text: 'x'.repeat(9_000) }].map(isLong)).toEqual([
       ...[false, false, false],
     ]);
     expect([answer(1_001), { items: Array(1_001).fill('x') }].map(isLong)).toEqual([true, true]);
   });
 
-  it('may hold lists that are members of nothing, and nothing at all', async () => {
+  it('serializes top-level arrays, empty values and undefined', async () => {
     for (const body of [[], {}, [undefined, null, [[[[[1]]]]]], { a: undefined }])
       expect((await textOf(body)).text).toBe(jsonText(body));
   });

@@ -3,16 +3,16 @@ import { Readable } from 'node:stream';
 import { Slices } from '../slices';
 import { jsonText } from '@config-guardian/values';
 
-/** Pages have at most 200 items; an import tells of each config. */
+/** Pages have at most 200 items, but an import result lists every config. */
 const mostAtOnce = 1_000;
 const pieceCharacters = 64 * 1024;
-/** Lists are looked for in the answer, in its changesets, and there among the items. */
+/** Deep enough to reach the items of the changesets in a response. */
 const levelsOfLists = 4;
 
-/** Whether others would wait while the text of the answer is written. */
+/** Whether serializing the response in one go would block the event loop for too long. */
 export const isLong = (answer: object): boolean => countItems(answer, levelsOfLists) > mostAtOnce;
 
-/** The same JSON, written in pieces while it is sent. */
+/** Streams the response as JSON, yielding to the event loop between chunks. */
 export const longAnswer = (answer: object): StreamableFile =>
   new StreamableFile(Readable.from(piecesOf(answer), { objectMode: false, highWaterMark: pieceCharacters }), {
     type: 'application/json; charset=utf-8',
@@ -61,6 +61,6 @@ function* textsOf(value: unknown, levels: number): Generator<string, void> {
   yield '}';
 }
 
-/** Anything else, such as a stored content, knows how it is written. */
+/** Values with `toJSON`, such as stored contents, serialize themselves. */
 const isPlain = (value: unknown): value is object =>
   Array.isArray(value) || (typeof value === 'object' && value !== null && !('toJSON' in value));

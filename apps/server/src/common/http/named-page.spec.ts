@@ -21,17 +21,17 @@ function pagesOf(teams: readonly Team[], query: Partial<SearchQuery>): readonly 
   }
 }
 
-describe('a page of rows that have names', () => {
+describe('namedPage', () => {
   const teams = ['team-10', 'B', 'é', 'team-9', 'a', 'F', 'b', 'A'].map((name, n) => ({ id: `id-${n}`, name }));
 
-  it('comes in the order of ids', () => {
+  it('sorts by ID by default', () => {
     expect(pagesOf(teams, { limit: 5 })).toEqual([
       ['team-10', 'B', 'é', 'team-9', 'a'],
       ['F', 'b', 'A'],
     ]);
   });
 
-  it('comes by name as people sort, with namesakes in the order of their ids', () => {
+  it('sorts by name in natural order, breaking ties by ID', () => {
     expect(pagesOf(teams, { sort: 'name', limit: 3 })).toEqual([
       ['a', 'A', 'B'],
       ['b', 'é', 'F'],
@@ -40,13 +40,13 @@ describe('a page of rows that have names', () => {
     expect(pagesOf(teams, { sort: 'name', q: 'TEAM' })).toEqual([['team-9', 'team-10']]);
   });
 
-  it('has each of very many rows once', () => {
+  it('returns each row of a large list exactly once', () => {
     const many = Array.from({ length: 1_000 }, (_, n) => ({ id: String(n), name: `team ${(n * 7_919) % 1_000}` }));
     const expected = Array.from({ length: 1_000 }, (_, n) => `team ${n}`);
     expect(pagesOf(many, { sort: 'name', limit: 7 }).flat()).toEqual(expected);
   });
 
-  it('does not go on where a page in another order has ended', () => {
+  it('rejects a cursor from a different sort order', () => {
     const query = { limit: 1, sort: 'name', cursor: Buffer.from('["id-1"]').toString('base64url') } as SearchQuery;
     const rows = { rowsAfter: () => teams, nameOf: () => '', textsOf: () => [], present: () => '' };
     expect(() => namedPage(query, 1e6, rows)).toThrow(expect.objectContaining({ code: 'validation-failed' }));

@@ -1,12 +1,12 @@
 import type { Page, SearchQuery } from './page';
 import { rowsContaining, decodeCursor, toPage } from './page';
 
-/** How rows that have names are listed. */
+/** Describes how to list, search and present named rows. */
 export interface NamedRows<Row, Item> {
-  /** Those with greater ids, in their order; without an id all of them. */
+  /** Returns the rows after `id` in ID order, or all rows if `id` is omitted. */
   readonly rowsAfter: (id?: string) => Iterable<Row>;
   readonly nameOf: (row: Row) => string;
-  /** The texts that are searched. */
+  /** Returns the strings that `q` is matched against. */
   readonly textsOf: (row: Row) => readonly (string | null)[];
   readonly present: (row: Row) => Item;
 }
@@ -18,7 +18,7 @@ const names = new Intl.Collator('en', { numeric: true, sensitivity: 'base' });
 const compare = ([name, id]: Position, [otherName, otherId]: Position): number =>
   names.compare(name, otherName) || (id < otherId ? -1 : Number(id > otherId));
 
-/** A page of what the query finds, in the order that it asks for. */
+/** Returns one page of the rows that match the query, in the requested order. */
 export function namedPage<Row extends { readonly id: string }, Item>(
   { limit, cursor, q, sort }: SearchQuery,
   maxBytes: number,
@@ -31,12 +31,15 @@ export function namedPage<Row extends { readonly id: string }, Item>(
     return toPage(rowsContaining(rowsAfter(after), q, textsOf), limits, present, ({ id }) => [id]);
   }
   const after = cursor === undefined ? undefined : (decodeCursor(cursor, 2) as Position);
-  // One more than the page has says whether there is another page.
+  // Fetch one extra row to detect whether there is a next page.
   const rows = firstAfter(after, rowsContaining(rowsAfter(), q, textsOf), position, limit + 1);
   return toPage(rows, limits, present, position);
 }
 
-/** Sorts a few at a time: of very many rows most come after all that were kept, which one comparison tells. */
+/**
+ * Returns the first `count` rows after a position without sorting all rows. Once a batch is sorted, one comparison with
+ * its last row rules out most of the rest.
+ */
 function firstAfter<Row>(
   after: Position | undefined,
   rows: Iterable<Row>,

@@ -4,15 +4,15 @@ import { IsOptional, IsString, MaxLength } from 'class-validator';
 
 const longest = 500;
 
-/** The reason for a change, in a body or a query. */
+/** An optional reason for a change, in a body or a query. */
 export const TakesNote = () =>
   applyDecorators(
     ApiPropertyOptional({
       type: String,
       nullable: true,
       maxLength: longest,
-      example: 'The provider moves on Monday.',
-      description: 'Why. It is kept with what was changed, and shown in its history and in the audit trail.',
+      example: 'The payment provider migrates on Monday.',
+      description: 'The reason for the change. Shown in the history and the audit log.',
     }),
     IsOptional(),
     IsString(),

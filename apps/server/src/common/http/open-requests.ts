@@ -8,13 +8,13 @@ import { DenseSet } from '../dense-set';
 import type { Socket } from 'node:net';
 
 interface ResponseEnd {
-  /** On the scale of `performance.now()`. */
+  /** A `performance.now()` timestamp. */
   readonly startedAt: number;
-  /** False if the client left before that. */
+  /** False if the client disconnected first. */
   readonly isComplete: boolean;
 }
 
-/** Called when a response has ended, or its connection. */
+/** Called when a response ends or its connection closes. */
 export type EndListener = (response: ServerResponse, end: ResponseEnd) => void;
 type Handler = (request: IncomingMessage, response: ServerResponse) => void;
 
@@ -26,11 +26,11 @@ interface OpenResponse {
 
 type Placed = ServerResponse & { [placeIn]?: Slot<OpenResponse> | undefined };
 
-const placeIn = Symbol('place among the open responses');
+const placeIn = Symbol('open response slot');
 
 /**
- * The requests that a server still has to answer. Whoever wants to know when they end asks here. A plain read tells its end
- * itself: a listener on each response would take a tenth of its time.
+ * Tracks a server's in-flight requests and notifies listeners when they end. The fast read path calls `end` directly,
+ * because a listener on each response would cost a tenth of its time.
  */
 export class OpenRequests {
   static readonly #ofServer = new WeakMap<Server, OpenRequests>();
@@ -47,14 +47,14 @@ export class OpenRequests {
     if (known) return known;
     const requests = new OpenRequests();
     OpenRequests.#ofServer.set(server, requests);
-    // Registered before Express, so that it includes requests that any middleware delays.
+    // Registered ahead of Express, so requests that middleware delays are counted too.
     server.prependListener('request', (_request, response: ServerResponse) =>
       requests.#handlersTell ? void requests.#add(response) : requests.awaitEnd(response),
     );
     return requests;
   }
 
-  /** From now on the handlers of the server call `end` or `awaitEnd` for each response. */
+  /** Makes the server's handlers responsible for calling `end` or `awaitEnd` for each response. */
   leaveToHandlers(): this {
     this.#handlersTell = true;
     return this;
@@ -64,7 +64,7 @@ export class OpenRequests {
     this.#endListeners.push(listener);
   }
 
-  /** Call this when all of the response has been handed to the system. */
+  /** Call this once the whole response has been handed to the operating system. */
   end(response: ServerResponse): void {
     this.#end(response, true);
   }
@@ -78,18 +78,21 @@ export class OpenRequests {
     if (this.size === 0) this.#onEmpty?.();
   }
 
-  /** Notices by itself when the response ends. For requests too that did not come as an event of the server. */
+  /**
+   * Listens for the end of the response. Also works for requests that did not arrive through the server's `request`
+   * event.
+   */
   awaitEnd(response: Placed): void {
     const open = (response[placeIn] ?? this.#add(response)).of;
     if (open.isAwaited) return;
     open.isAwaited = true;
     if (response.destroyed) return this.#end(response, response.writableFinished);
-    // Removed although the event comes only once: while finished responses keep the listener, garbage collection takes
-    // 17 % of the time instead of 2.
+    // Use `once` so that the listener is removed: if finished responses keep it, garbage collection takes 17% of the
+    // time instead of 2%.
     response.once('close', () => this.#end(response, response.writableFinished));
   }
 
-  /** Wraps a handler whose responses end at any time. */
+  /** Wraps a handler so that the end of each response is detected automatically. */
   awaiting(handler: Handler): Handler {
     return (request, response) => {
       this.awaitEnd(response);
@@ -101,18 +104,21 @@ export class OpenRequests {
     return this.#open.size;
   }
 
-  /** From now on each response closes its connection, so that no further request comes over it. */
+  /** Closes each connection after its current response, so that no further requests arrive. */
   hangUpAfterEach(): void {
     this.#isStopping = true;
     for (const { response } of this.#open.all()) hangUpAfterwards(response);
   }
 
-  /** Resolves when none is left. */
+  /** Resolves when no requests are in flight. */
   waitUntilEmpty(): Promise<void> {
     return this.size === 0 ? Promise.resolve() : new Promise((resolve) => (this.#onEmpty = resolve));
   }
 
-  /** Answers the requests that have waited long enough. Responses that have begun are left alone. */
+  /**
+   * Fails the remaining requests at the end of the shutdown grace period. Responses that have already started are left
+   * alone.
+   */
   answerTheRest(): void {
     for (const { response } of this.#open.all()) if (!response.headersSent) answer(response.req, response);
   }
@@ -135,16 +141,16 @@ function answer(request: Request, response: Response): void {
   const { context } = request as Partial<ContextRequest>;
   const rejection = context?.deadline.hasProposed
     ? new Rejected('outcome-unknown', { retryAfterSeconds: 1 })
-    : new Rejected('not-ready', { detail: 'The node is stopping.', retryAfterSeconds: 1 });
+    : new Rejected('not-ready', { detail: 'The node is shutting down.', retryAfterSeconds: 1 });
   sendProblem(request, response, rejection);
 }
 
-/** A client that sends further requests without reading the responses. */
+/** Maximum pipelined requests that may wait on one connection. */
 export const mostQueued = 128;
 
 /**
- * Responses that wait for another one on their connection, because the client sends requests without waiting. Older
- * releases of Node report a closed connection only to the first of them; this tells the others.
+ * Tracks pipelined responses that wait behind another one on the same connection. Older Node releases emit `close` only
+ * on the first of them when the connection closes; this class emits it on the rest.
  */
 export class QueuedResponses {
   readonly #bySocket = new WeakMap<Socket, ServerResponse[]>();
@@ -162,7 +168,7 @@ export class QueuedResponses {
     if (known) return known;
     const queued: ServerResponse[] = [];
     this.#bySocket.set(socket, queued);
-    // Newer releases of Node tell all of them, in the same turn.
+    // Defer, because newer Node releases close all of them in the current tick.
     socket.once('close', () =>
       setImmediate(() => {
         for (const response of [...queued]) if (response.socket === null) emitClose(response);
@@ -172,7 +178,7 @@ export class QueuedResponses {
   }
 }
 
-/** As Node does with the first one. */
+/** Mimics what Node does for the first response. */
 function emitClose(response: ServerResponse): void {
   response.destroyed = true;
   response.emit('close');

@@ -3,10 +3,10 @@ import type { PipeTransform, Type } from '@nestjs/common';
 import { ApiBody } from '@nestjs/swagger';
 import { StrictValidationPipe } from './strict-validation.pipe';
 
-/** A body whose members are all optional may be left out. The parameter's type must be an interface or `object`. */
+/** Allows a body whose fields are all optional to be omitted. The parameter's type must be an interface or `object`. */
 export const OptionalBody = (dto: Type<object>) => Body(new OptionalBodyPipe(dto));
 
-/** Documents the optional body, because a parameter without a class has no documentation. */
+/** Documents the optional body, because Swagger cannot infer it from a parameter that has no class. */
 export const TakesOptionalBody = (dto: Type<object>) => applyDecorators(ApiBody({ type: dto, required: false }));
 
 class OptionalBodyPipe implements PipeTransform {

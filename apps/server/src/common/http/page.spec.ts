@@ -1,6 +1,6 @@
 import { rowsContaining, decodeCursor, encodeCursor } from './page';
 
-describe('containing', () => {
+describe('rowsContaining', () => {
   const rows = [
     { name: 'Checkout', note: null },
     { name: 'mail', note: 'for the CHECK' },
@@ -19,14 +19,14 @@ describe('containing', () => {
     ['CHECKO', ['Checkout']],
     ['STRAß', ['straße']],
     ['null', []],
-  ])('%j', (q, expected) => expect(found(q)).toEqual(expected));
+  ])('filters by %j', (q, expected) => expect(found(q)).toEqual(expected));
 });
 
-describe('a cursor', () => {
-  it('comes back as text', () => expect(decodeCursor(encodeCursor(['a', 7]), 2)).toEqual(['a', '7']));
+describe('decodeCursor', () => {
+  it('returns the position as strings', () => expect(decodeCursor(encodeCursor(['a', 7]), 2)).toEqual(['a', '7']));
 
   it.each(['', 'x', 'bnVsbA', encodeCursor([]), encodeCursor(['a', 'b'])])(
-    'of another list is refused: %j',
+    'rejects a malformed or foreign cursor: %j',
     (cursor) => {
       expect(() => decodeCursor(cursor, 1)).toThrow(
         expect.objectContaining({

@@ -13,18 +13,18 @@ export class PageQuery extends ReadQuery {
     minimum: 1,
     maximum: 200,
     default: defaultLimit,
-    description: 'Most items in this page.',
+    description: 'The maximum number of items to return.',
   })
   @IsOptional()
   @Transform(({ value }: { value: unknown }) =>
     typeof value === 'string' && /^\d{1,9}$/.test(value) ? Number(value) : value,
   )
-  @IsInt({ message: 'limit must be a whole number from 1 to 200' })
-  @Min(1, { message: 'limit must be a whole number from 1 to 200' })
-  @Max(200, { message: 'limit must be a whole number from 1 to 200' })
+  @IsInt({ message: 'limit must be an integer from 1 to 200' })
+  @Min(1, { message: 'limit must be an integer from 1 to 200' })
+  @Max(200, { message: 'limit must be an integer from 1 to 200' })
   readonly limit: number = defaultLimit;
 
-  @ApiPropertyOptional({ description: '`nextCursor` of the page before.' })
+  @ApiPropertyOptional({ description: 'The `nextCursor` of the previous page.' })
   @IsOptional()
   @IsString()
   @MaxLength(2000)
@@ -32,7 +32,7 @@ export class PageQuery extends ReadQuery {
 }
 
 export class SearchQuery extends PageQuery {
-  @ApiPropertyOptional({ description: 'Only items that contain this text, upper or lower case.' })
+  @ApiPropertyOptional({ description: 'Return only items that contain this text (case-insensitive).' })
   @IsOptional()
   @IsString()
   @MaxLength(200)
@@ -40,7 +40,9 @@ export class SearchQuery extends PageQuery {
 
   @ApiPropertyOptional({
     enum: ['name'],
-    description: 'By name, users by e-mail address: `A` beside `a`, `team-9` before `team-10`. Without this by id.',
+    description:
+      'Sort by name (users by email address), case-insensitively and in natural order: `team-9` comes before ' +
+      '`team-10`. The default is by ID.',
   })
   @IsOptional()
   @IsIn(['name'])
@@ -52,7 +54,7 @@ export interface Page<Item> {
   readonly nextCursor: string | null;
 }
 
-/** A cursor contains the position of the last item, so pages are stable while items are added and deleted. */
+/** A cursor holds the position of the last item, so pagination is stable while items are added and deleted. */
 export const encodeCursor = (position: readonly (string | number)[]): string =>
   Buffer.from(JSON.stringify(position)).toString('base64url');
 
@@ -67,18 +69,18 @@ export function decodeCursor(cursor: string, length: number): readonly string[] 
       return position.map(String);
     }
   } catch {
-    // falls through: it is no cursor of ours
+    // Not valid JSON: rejected below.
   }
   return refuseCursor();
 }
 
 export function refuseCursor(): never {
   return reject('validation-failed', {
-    errors: [{ parameter: 'cursor', message: 'must be the nextCursor of a page of this list' }],
+    errors: [{ parameter: 'cursor', message: 'must be a nextCursor returned by this list' }],
   });
 }
 
-/** The rows with `q` in one of their texts, upper or lower case; all of them without a `q`. */
+/** Yields the rows whose texts contain `q`, ignoring case. Yields all rows if `q` is empty. */
 export function* rowsContaining<Row>(
   rows: Iterable<Row>,
   q: string | undefined,
@@ -95,7 +97,7 @@ export interface PageLimits {
   readonly maxBytes: number;
 }
 
-/** Fills a page up to its limits of items and bytes, with at least one item, and returns the cursor for the next. */
+/** Fills a page up to its item and byte limits, with at least one item, and returns the cursor for the next page. */
 export function toPage<Row, Item>(
   rows: Iterable<Row>,
   { limit, maxBytes }: PageLimits,

@@ -4,12 +4,12 @@ import { checkIfMatch, checkPrecondition, ifMatchOf, preconditionOf, withEtagInR
 const row = { version: 3, modIndex: 42 };
 const etag = '"42"';
 
-/** How a change of a resource with the ETag "42" ends. */
+/** Returns the outcome of changing a resource whose ETag is "42". */
 function outcomeOf(ifMatch: string | null, ifNoneMatch: string | null = null): string {
   try {
     checkIfMatch(row, ifMatchOf({ ifMatch, ifNoneMatch }, etag));
     checkPrecondition(row, preconditionOf(3, { ifMatch, ifNoneMatch }, etag));
-    return 'holds';
+    return 'passes';
   } catch (error) {
     if (!(error instanceof Rejected)) throw error;
     return error.detail.errors?.[0]?.header ?? error.code;
@@ -33,10 +33,10 @@ describe('If-Match (RFC 9110, section 13.1.1)', () => {
     '"42.editor"',
     '"42.17-deflate"',
     '"of-another-server", "42"',
-  ])('%j holds', (header) => expect(outcomeOf(header)).toBe('holds'));
+  ])('%j matches', (header) => expect(outcomeOf(header)).toBe('passes'));
 
   it.each(['"41"', '"41", "43"', 'W/"42"', 'W/"41", W/"42"', '"042"', '"42-raw"', '"4", "2"', '"a,42"', '""', '"é"'])(
-    '%j fails',
+    '%j does not match',
     (header) => expect(outcomeOf(header)).toBe('version-conflict'),
   );
 
@@ -45,28 +45,33 @@ describe('If-Match (RFC 9110, section 13.1.1)', () => {
     (header) => expect(outcomeOf(header)).toBe('If-Match'),
   );
 
-  it('travels in a command as it did while it could name one ETag only', () => {
+  it('serializes a single ETag as a number, as older releases did', () => {
     const sent = ['"42"', '"42", "42"', '"x"'].map((ifMatch) => ifMatchOf({ ifMatch, ifNoneMatch: null }, etag));
     expect(sent).toEqual([42, 42, -1]);
   });
 
-  it('is read in a time that grows with its length only', () => {
+  it('is parsed in linear time', () => {
     expect(outcomeOf(`${'"1",'.repeat(4000)}x`)).toBe('If-Match');
     expect(outcomeOf(`"1"${' ,'.repeat(8000)}x`)).toBe('If-Match');
     expect(outcomeOf(`"1"${' '.repeat(8000)}x`)).toBe('If-Match');
   });
 });
 
-describe('If-None-Match of a change (RFC 9110, section 13.1.2)', () => {
-  it.each([null, '"41"', 'W/"41", "43"', '"42.editor"', '"420"', 'nonsense', ''])('%j lets it through', (header) =>
-    expect(outcomeOf(null, header)).toBe('holds'),
+describe('If-None-Match on a write (RFC 9110, section 13.1.2)', () => {
+  it.each([null, '"41"', 'W/"41", "43"', '"42.editor"', '"420"', 'nonsense', ''])('%j allows the write', (header) =>
+    expect(outcomeOf(null, header)).toBe('passes'),
   );
 
-  it.each(['*', ' * ', '"42"', 'W/"42"', '"41", "42-gzip"'])('%j refuses it, whatever If-Match says', (header) => {
-    expect([null, '"42"', '*'].map((ifMatch) => outcomeOf(ifMatch, header))).toEqual(Array(3).fill('version-conflict'));
-  });
+  it.each(['*', ' * ', '"42"', 'W/"42"', '"41", "42-gzip"'])(
+    '%j rejects the write, regardless of If-Match',
+    (header) => {
+      expect([null, '"42"', '*'].map((ifMatch) => outcomeOf(ifMatch, header))).toEqual(
+        Array(3).fill('version-conflict'),
+      );
+    },
+  );
 
-  it('is 412 and not 409, even where expectedVersion is wrong too', () => {
+  it('returns 412 rather than 409 when expectedVersion is also wrong', () => {
     const precondition = preconditionOf(2, { ifMatch: null, ifNoneMatch: '*' }, etag);
     expect(() => checkPrecondition(row, precondition)).toThrow(
       expect.objectContaining({ detail: expect.objectContaining({ failedPrecondition: 'if-match' }) }),
@@ -74,7 +79,7 @@ describe('If-None-Match of a change (RFC 9110, section 13.1.2)', () => {
   });
 });
 
-describe('what is said of a failed precondition', () => {
+describe('the detail of a failed precondition', () => {
   const faster = 'The ETag in If-Match is not the current one.';
   const detailOf = async (ifMatch: string, currentVersion?: number): Promise<Rejected['detail']> => {
     const failure = {
@@ -88,17 +93,17 @@ describe('what is said of a failed precondition', () => {
   };
 
   it.each(['W/"42"', 'W/"42-gzip"', '"41", W/"42"'])(
-    'is that %s was weakened on its way, and what works',
+    'explains that %s is a weak ETag and suggests a fix',
     async (header) => {
       const ofConfig = await detailOf(header, 3);
-      expect(ofConfig).toMatchObject({ etag, detail: expect.stringMatching(/weakened \(W\/\).*expectedVersion/) });
+      expect(ofConfig).toMatchObject({ etag, detail: expect.stringMatching(/weak \(W\/\).*expectedVersion/) });
       const ofProject = await detailOf(header);
-      expect(ofProject).toMatchObject({ etag, detail: expect.stringMatching(/weakened \(W\/\).*without W\//) });
+      expect(ofProject).toMatchObject({ etag, detail: expect.stringMatching(/weak \(W\/\).*without W\//) });
       expect(ofProject.detail).not.toContain('expectedVersion');
     },
   );
 
-  it.each(['"41"', 'W/"41"'])('is that it is out of date, of %s', async (header) => {
+  it.each(['"41"', 'W/"41"'])('reports %s as stale', async (header) => {
     expect(await detailOf(header, 3)).toMatchObject({ etag, detail: faster });
   });
 });

@@ -2,20 +2,20 @@ import { reject, Rejected } from '../problems/rejected';
 import { matchEtag, modIndexIn } from './etag';
 import type { RequestContext } from './request-context';
 
-/** The state of the resource that the caller expects. Part of the command, so that `apply` decides. */
+/** The resource state that the caller expects. It is part of the command, so that `apply` can check it. */
 export interface Precondition {
   readonly expectedVersion: number | null;
   /**
-   * The modIndex in the ETag of If-Match, or a list of them; -1 if none can match; null without the header and for
-   * `*`, which any existing resource matches.
+   * The modIndex from each ETag in If-Match. It is -1 if no ETag can match, and null if the header is absent or `*`,
+   * which matches any existing resource.
    */
   readonly ifMatch: number | readonly number[] | null;
 }
 
-/** The conditional headers of a change, as received. */
+/** The conditional headers of a write, as received. */
 export type Conditions = Pick<RequestContext, 'ifMatch' | 'ifNoneMatch'>;
 
-/** `etag`: the current ETag of the resource; undefined if there is none. */
+/** `etag` is the resource's current ETag, or undefined if the resource does not exist. */
 export const preconditionOf = (
   expectedVersion: number | undefined,
   conditions: Conditions,
@@ -26,24 +26,25 @@ export const preconditionOf = (
 });
 
 /**
- * If-None-Match of a change (RFC 9110, section 13.1.2). `*` rules out every resource that is there; one created by
- * others before the change is applied too. The ETags of a list were current once, so none becomes current again.
+ * Evaluates If-None-Match for a write (RFC 9110, section 13.1.2). `*` fails for any existing resource, including one
+ * that is created before the write is applied. A list can be checked up front, because an outdated ETag never becomes
+ * current again.
  */
 function isRuledOut({ ifNoneMatch }: Conditions, etag: string | undefined): boolean {
   if (ifNoneMatch === null) return false;
   return ifNoneMatch.trim() === '*' || (etag !== undefined && matchEtag(ifNoneMatch, etag) !== undefined);
 }
 
-/** One element of a list with its separator; an element may be empty (RFC 9110, section 5.6.1). */
+/** One list element and its separator. Elements may be empty (RFC 9110, section 5.6.1). */
 const element = /[\t ]*(?:(W\/)?"([\x21\x23-\x7e\x80-\xff]*)"[\t ]*)?(,|$)/y;
 
-/** Combines both headers into a condition on modIndex, because released commands do not know If-None-Match. */
+/** Combines both headers into one condition on modIndex, because released commands have no field for If-None-Match. */
 export function ifMatchOf(conditions: Conditions, etag: string | undefined): Precondition['ifMatch'] {
   const asked = modIndexesIn(conditions.ifMatch);
   return isRuledOut(conditions, etag) ? -1 : asked;
 }
 
-/** If-Match (RFC 9110, section 13.1.1): one ETag, a list of which any may hold, or `*`. */
+/** Parses If-Match (RFC 9110, section 13.1.1): one ETag, a list of alternatives, or `*`. */
 function modIndexesIn(ifMatch: string | null): Precondition['ifMatch'] {
   if (ifMatch === null || ifMatch.trim() === '*') return null;
   const own = new Set<number>();
@@ -68,7 +69,7 @@ function refuseIfMatch(): never {
   return reject('validation-failed', { errors: [{ header: 'If-Match', message }] });
 }
 
-/** Required where a change without one could undo somebody else's work. */
+/** Requires a precondition, for writes that could otherwise overwrite another user's change. */
 export function requirePrecondition(precondition: Precondition, { ifMatch: header }: Conditions): Precondition {
   const { expectedVersion, ifMatch } = precondition;
   if (expectedVersion === null && ifMatch === null && header === null) reject('version-required');
@@ -80,7 +81,7 @@ function isMatched({ modIndex }: { readonly modIndex: number }, ifMatch: Precond
   return typeof ifMatch === 'number' ? ifMatch === modIndex : ifMatch.includes(modIndex);
 }
 
-/** For appliers: checks a resource that has an ETag but no version. */
+/** Used in `apply` to check a resource that has an ETag but no version. */
 export function checkIfMatch(row: { readonly modIndex: number }, ifMatch: Precondition['ifMatch']): void {
   if (!isMatched(row, ifMatch)) {
     reject('version-conflict', {
@@ -91,9 +92,9 @@ export function checkIfMatch(row: { readonly modIndex: number }, ifMatch: Precon
 }
 
 /**
- * Adds the current ETag and the reason to a failed If-Match or If-None-Match, because some resources have no version
- * to report. This is not done in `apply`, because the outcome of a released command is frozen. For a repeated request,
- * the current ETag is also more useful than that of its first outcome.
+ * Adds the current ETag and a reason to a failed If-Match or If-None-Match, because some resources have no version to
+ * report. This cannot happen in `apply`, where the outcome of a released command is frozen. For a retried request, the
+ * current ETag is also more useful than the one at the first attempt.
  */
 export async function withEtagInRejection<T>(
   conditions: Conditions,
@@ -112,20 +113,20 @@ export async function withEtagInRejection<T>(
   }
 }
 
-/** Undefined if the precondition failed only because of a concurrent change. */
+/** Returns undefined if the precondition failed only because of a concurrent change. */
 function failureOf(conditions: Conditions, etag: string, hasVersion: boolean): string | undefined {
   if (isRuledOut(conditions, etag))
-    return 'It is there already, and If-None-Match allows the change only if it is not.';
+    return 'The resource already exists and matches If-None-Match, so the change was not applied.';
   if (!isWeakened(conditions, etag)) return undefined;
   const instead = hasVersion ? 'Send expectedVersion instead, or the ETag without W/.' : 'Send it without W/.';
-  return `The ETag in If-Match is the current one, but it was weakened (W/) on its way, as by a proxy that compresses, and a weak ETag never matches. ${instead}`;
+  return `The ETag in If-Match is current but weak (W/), and a weak ETag never matches. A compressing proxy may have added the prefix. ${instead}`;
 }
 
-/** Whether a proxy has weakened the current ETag with W/. */
+/** Whether If-Match holds the current ETag in the weak form (W/) that some proxies produce. */
 const isWeakened = ({ ifMatch }: Conditions, etag: string): boolean =>
   ifMatch?.includes('W/') === true && matchEtag(ifMatch, etag) !== undefined;
 
-/** For appliers: both must hold when both are given. */
+/** Used in `apply`. If both a version and an ETag are given, both must match. */
 export function checkPrecondition(
   row: { readonly version: number; readonly modIndex: number },
   precondition: Precondition,

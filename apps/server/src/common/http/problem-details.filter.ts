@@ -19,7 +19,7 @@ import type { ContextRequest } from './request-context';
 import { rememberProblem } from './sent-problem';
 import { uriReference } from './uri-reference';
 
-/** RFC 9457, with the members of this API: `code`, `requestId` and what the rejection tells beside it. */
+/** An RFC 9457 problem document with this API's extension fields: `code`, `requestId` and the rejection's details. */
 export interface ProblemDocument {
   readonly type: string;
   readonly title: string;
@@ -61,10 +61,10 @@ export function problemDocument(
   };
 }
 
-/** Translates all errors to HTTP responses. Anything but an expected rejection becomes `internal-error`. */
+/** Translates all errors to HTTP responses. Anything other than an expected rejection becomes `internal-error`. */
 @Catch()
 export class ProblemDetailsFilter implements ExceptionFilter {
-  /** `databaseFault` says what is wrong if the error is of a database that may recover by itself. */
+  /** `databaseFault` describes a transient database error, and returns undefined for other errors. */
   constructor(
     private readonly logger: PinoLogger,
     private readonly databaseFault: (error: unknown) => string | undefined = () => undefined,
@@ -89,10 +89,10 @@ export class ProblemDetailsFilter implements ExceptionFilter {
 }
 
 export function sendProblem(request: Request, response: Response, rejection: Rejected): void {
-  // A stopping node has already answered this request.
+  // The node already responded to this request during shutdown.
   if (response.writableEnded) return;
   if (response.headersSent) return void response.destroy();
-  // The query is left out, because it may contain secrets.
+  // The query string is omitted, because it may contain secrets.
   const requestId = (request as Partial<ContextRequest>).context?.requestId ?? '';
   const mistake = rejection.code === 'schema-changed' ? undefined : describeMistake(rejection.code, request);
   const problem = problemDocument(rejection, { path: redactPath(request.path) || '/', requestId, mistake });
@@ -117,20 +117,20 @@ function translate(error: unknown, request: Request): Rejected {
     const allow = allowedMethods(request);
     if (allow.length > 0)
       return new Rejected('method-not-allowed', {
-        // If other origins are allowed, preflights are answered before they get here.
+        // When CORS is enabled, preflights are handled before they get here.
         detail: isPreflight(request)
-          ? 'Pages of other origins may not call this node: CORS_ORIGINS names those that may.'
-          : `${request.method} is not allowed here.`,
+          ? 'Cross-origin requests are disabled. Set CORS_ORIGINS to allow them.'
+          : `${request.method} is not allowed for this path.`,
         allow,
       });
     return new Rejected('route-not-found', {
-      detail: `No route answers ${request.method} ${redactPath(request.path)}.`,
+      detail: `No route matches ${request.method} ${redactPath(request.path)}.`,
     });
   }
-  // Nest makes a 400 of the URIError, before any handler is found.
+  // Nest turns a URIError into a 400 before it looks for a handler.
   if (error instanceof HttpException && error.getStatus() === 400)
     return new Rejected('validation-failed', {
-      detail: 'The path holds a wrong percent-encoding.',
+      detail: 'The path contains invalid percent-encoding.',
       errors: [{ parameter: 'path', message: 'must be percent-encoded UTF-8' }],
     });
   return new Rejected('internal-error');

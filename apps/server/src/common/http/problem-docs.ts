@@ -4,16 +4,20 @@ import type { ProblemCode } from '../problems/problems';
 import { problems } from '../problems/problems';
 
 export class InputErrorDto {
-  @ApiProperty({ required: false, description: 'JSON pointer into the body.', example: '/content/port' })
+  @ApiProperty({ required: false, description: 'A JSON Pointer into the request body.', example: '/content/port' })
   readonly pointer?: string;
 
-  @ApiProperty({ required: false, description: 'Name of a query or path parameter.' })
+  @ApiProperty({ required: false, description: 'The name of the query or path parameter.' })
   readonly parameter?: string;
 
-  @ApiProperty({ required: false, description: 'Name of a header.' })
+  @ApiProperty({ required: false, description: 'The name of the header.' })
   readonly header?: string;
 
-  @ApiProperty({ required: false, description: 'The rule or JSON Schema keyword that is broken.', example: 'type' })
+  @ApiProperty({
+    required: false,
+    description: 'The validation rule or JSON Schema keyword that failed.',
+    example: 'type',
+  })
   readonly keyword?: string;
 
   @ApiProperty({ example: 'must be integer' })
@@ -22,32 +26,32 @@ export class InputErrorDto {
   @ApiProperty({
     required: false,
     description:
-      'The name of what is missing at `pointer`: a member that the schema requires, or a secret that the content names.',
+      'The name of the item missing at `pointer`: a field that the schema requires, or a secret that the content references.',
   })
   readonly missing?: string;
 
   @ApiProperty({
     required: false,
     type: [String],
-    description: 'The types that the schema accepts at `pointer`, if the value has another one.',
+    description: 'The types that the schema accepts at `pointer`, if the value has the wrong type.',
   })
   readonly types?: readonly string[];
 
   @ApiProperty({
     required: false,
-    description: 'The pattern of the schema that the value does not match, if it has at most 200 characters.',
+    description: 'The schema pattern that the value does not match. Omitted if longer than 200 characters.',
   })
   readonly pattern?: string;
 
   @ApiProperty({
     required: false,
     type: 'integer',
-    description: 'Of a config that a changeset expects in another version.',
+    description: "The config's current version, if a changeset expected a different one.",
   })
   readonly currentVersion?: number;
 }
 
-/** RFC 9457. */
+/** An RFC 9457 problem document. */
 export class ProblemDto {
   @ApiProperty({ format: 'uri-reference', example: '/problems/config-not-found' })
   readonly type: string;
@@ -67,7 +71,7 @@ export class ProblemDto {
   @ApiProperty({ example: 'config-not-found' })
   readonly code: string;
 
-  @ApiProperty({ description: 'The X-Request-Id of this answer.' })
+  @ApiProperty({ description: 'The X-Request-Id of this response.' })
   readonly requestId: string;
 
   @ApiProperty({ required: false, type: [InputErrorDto] })
@@ -76,7 +80,8 @@ export class ProblemDto {
   @ApiProperty({
     required: false,
     type: 'integer',
-    description: 'With version-conflict of a config or a schema; nothing else has a version.',
+    description:
+      'The current version, for a `version-conflict` on a config or schema. Other resources have no version.',
   })
   readonly currentVersion?: number;
 
@@ -84,14 +89,16 @@ export class ProblemDto {
     required: false,
     type: 'array',
     items: { type: 'object', additionalProperties: true },
-    description: 'With schema-breaks-configs.',
+    description: 'For `schema-breaks-configs`: the configs that would become invalid.',
   })
   readonly breaks?: object[];
 
   @ApiProperty({
     required: false,
     type: 'integer',
-    description: 'With schema-breaks-configs: how many more configs might be broken, whose values you may not see.',
+    description:
+      'For `schema-breaks-configs`: the number of other configs that may become invalid, but whose values you are ' +
+      'not allowed to see.',
   })
   readonly hidden?: number;
 
@@ -99,7 +106,7 @@ export class ProblemDto {
     required: false,
     type: [String],
     description:
-      'When several changesets were to be written: the ids of those that were. The same request again goes on from there.',
+      'If the request was split into several changesets: the IDs of those already applied. Repeat the request to resume.',
   })
   readonly changesets?: string[];
 }
@@ -114,7 +121,7 @@ export function describeProblems(codes: readonly ProblemCode[], takesIfMatch: bo
     const { status } = problems[code];
     byStatus.set(status, [...(byStatus.get(status) ?? []), code]);
   }
-  const now = { ETag: { description: 'What it is now.', schema: { type: 'string' as const } } };
+  const now = { ETag: { description: 'The current ETag.', schema: { type: 'string' as const } } };
   return applyDecorators(
     ApiExtraModels(ProblemDto),
     ...[...byStatus].map(([status, all]) => problemResponse(status, all)),

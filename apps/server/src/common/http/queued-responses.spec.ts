@@ -6,7 +6,7 @@ import { connect } from 'node:net';
 import { eventually } from '../../../../../test/support/eventually';
 import { OpenRequests, mostQueued } from './open-requests';
 
-describe('requests that a client sends before the one before is answered', () => {
+describe('pipelined requests', () => {
   const server: Server = createServer();
   const requests = OpenRequests.of(server);
   let responses: ServerResponse[] = [];
@@ -24,7 +24,7 @@ describe('requests that a client sends before the one before is answered', () =>
     return socket;
   }
 
-  it('are all over when its connection closes', async () => {
+  it('all end when the connection closes', async () => {
     const socket = await sent(20);
     await eventually(() => responses.length === 20);
     expect(requests.size).toBe(20);
@@ -36,7 +36,7 @@ describe('requests that a client sends before the one before is answered', () =>
     expect(responses.every(({ destroyed }) => destroyed)).toBe(true);
   });
 
-  it('are over when they were answered before it closed, too', async () => {
+  it('also end if their response was finished but not yet sent', async () => {
     const socket = await sent(3);
     await eventually(() => responses.length === 3);
     responses[2]!.end('third');
@@ -44,7 +44,7 @@ describe('requests that a client sends before the one before is answered', () =>
     await eventually(() => requests.size === 0);
   });
 
-  it('are answered in order, each once', async () => {
+  it('get one response each, in order', async () => {
     const socket = await sent(3);
     await eventually(() => responses.length === 3);
     let text = '';
@@ -59,7 +59,7 @@ describe('requests that a client sends before the one before is answered', () =>
     expect(closed).toEqual([0, 1, 2]);
   });
 
-  it(`end its connection when more than ${mostQueued} wait`, async () => {
+  it(`close the connection when more than ${mostQueued} are queued`, async () => {
     const socket = await sent(mostQueued + 1);
     await eventually(() => responses.length === mostQueued + 1);
     expect(socket.destroyed).toBe(false);

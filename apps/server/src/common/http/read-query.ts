@@ -6,15 +6,19 @@ import { reject } from '../problems/rejected';
 import { parseDuration } from '../settings/units';
 import type { ReadConsistency } from './request-context';
 
-/** A log index, however many clusters have followed one another: a safe integer has at most 16 digits. */
+/** Matches any log index, even after many restores: a safe integer has at most 16 digits. */
 export const indexPattern = /^\d{1,16}$/;
 
-/** The parameters that every read takes. The access guard acts on them; a DTO extends this so that they are known. */
+/**
+ * The parameters that every read accepts. The access guard handles them; query DTOs extend this class so that they pass
+ * validation.
+ */
 export class ReadQuery {
   @ApiPropertyOptional({
     enum: ['linearizable', 'local'],
     default: 'linearizable',
-    description: 'linearizable: never older than the newest acknowledged write. local: the state of the node asked.',
+    description:
+      "`linearizable` reflects every acknowledged write. `local` reads this node's state, which may be stale.",
   })
   @IsOptional()
   @IsIn(['linearizable', 'local'])
@@ -23,7 +27,7 @@ export class ReadQuery {
   @ApiPropertyOptional({
     type: String,
     example: '500ms',
-    description: 'With consistency=local: refuse when the state may be older than this.',
+    description: "With `consistency=local`: fail if the node's state may be older than this.",
   })
   @IsOptional()
   @Matches(/^\d{1,12}(ms|s|m|h|d)$/, { message: 'maxStaleness must be a duration such as 500ms or 5s' })
@@ -32,24 +36,24 @@ export class ReadQuery {
   @ApiPropertyOptional({
     type: 'integer',
     minimum: 0,
-    description: 'Wait until the node has applied this log index (X-Config-Index of an earlier answer).',
+    description: 'Wait until the node has applied this log index (the X-Config-Index of an earlier response).',
   })
   @IsOptional()
-  @Matches(indexPattern, { message: 'minIndex must be a whole number' })
+  @Matches(indexPattern, { message: 'minIndex must be a non-negative integer' })
   readonly minIndex?: string;
 }
 
 export const readParameters: ReadonlySet<string> = new Set(['consistency', 'maxStaleness', 'minIndex']);
 
-/** For routes without a query DTO: an unknown parameter is an error, as in a body. */
+/** For routes without a query DTO: rejects unknown parameters, just as unknown body fields are rejected. */
 export function refuseOtherParameters(request: Pick<Request, 'query'>, known: ReadonlySet<string>): void {
   const errors = Object.keys(request.query)
     .filter((name) => !known.has(name))
-    .map((parameter) => ({ parameter, message: 'is not known here' }));
+    .map((parameter) => ({ parameter, message: 'is not recognized' }));
   if (errors.length > 0) reject('validation-failed', { errors });
 }
 
-/** Reads the consistency parameters of any request; an error names the wrong one. */
+/** Parses and validates a request's consistency parameters. */
 export function readConsistencyOf(request: Pick<Request, 'query'>): ReadConsistency {
   const { consistency = 'linearizable', maxStaleness, minIndex } = request.query;
   const errors: InputError[] = [];
@@ -59,9 +63,9 @@ export function readConsistencyOf(request: Pick<Request, 'query'>): ReadConsiste
   if (maxStaleness !== undefined && maxStalenessMs === undefined)
     errors.push({ parameter: 'maxStaleness', message: 'must be a duration such as 500ms or 5s' });
   if (maxStaleness !== undefined && consistency === 'linearizable')
-    errors.push({ parameter: 'maxStaleness', message: 'goes with consistency=local only' });
+    errors.push({ parameter: 'maxStaleness', message: 'requires consistency=local' });
   if (minIndex !== undefined && !(typeof minIndex === 'string' && indexPattern.test(minIndex)))
-    errors.push({ parameter: 'minIndex', message: 'must be a whole number' });
+    errors.push({ parameter: 'minIndex', message: 'must be a non-negative integer' });
   if (errors.length > 0) reject('validation-failed', { errors });
   return {
     level: consistency === 'local' ? 'local' : 'linearizable',

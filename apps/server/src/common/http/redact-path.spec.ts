@@ -5,7 +5,7 @@ const key = `cfg_${'aB3-_'.repeat(8)}xyz`;
 const encoded = (text: string): string =>
   [...text].map((char) => `%${char.charCodeAt(0).toString(16).padStart(2, '0')}`).join('');
 
-describe('a path as it may be logged', () => {
+describe('redactPath', () => {
   it.each([
     ['/v1/projects?q=secret', '/v1/projects'],
     [`/v1/read/${key}/app`, '/v1/read/***/app'],
@@ -35,7 +35,7 @@ describe('a path as it may be logged', () => {
     ['foo://', ''],
     ['/v1/read/app', '/v1/read/app'],
     [undefined, ''],
-  ])('%s is %s', (url, path) => {
+  ])('turns %s into %s', (url, path) => {
     expect(redactPath(url)).toBe(path);
   });
 });

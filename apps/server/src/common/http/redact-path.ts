@@ -1,16 +1,15 @@
-/** Long enough for an API key, too long for a usual config key. */
+/** A segment this long is more likely an API key than a config key. */
 const suspiciousLength = 40;
-/** An API key or a token for programs. Shorter texts are allowed, because a config may be named `cfg_app`. */
+/** Matches an API key or API token. Shorter strings are allowed, because a config may be named `cfg_app`. */
 const keyPart = /c(?:fg|gt)_[^/]{20,}/i;
-/** Access tokens, even incomplete ones, and refresh tokens, recognised by their format. */
+/** Matches access tokens, even truncated ones, and refresh tokens. */
 const tokenPart = /eyJ[\w-]{10,}\.|[\w-]{22}\.[\w-]{43}/;
 
-/** Whether the text contains one of our credentials, judging by the format. */
+/** Whether the text contains something shaped like one of our credentials. */
 export const holdsCredential = (text: string): boolean => keyPart.test(text) || tokenPart.test(text);
 
 /**
- * Decodes repeatedly, because a path may be encoded more than once. Never fails: `%ff` is a character like any other
- * here.
+ * Decodes repeatedly, because a path may be encoded more than once. Never throws, even on invalid UTF-8 such as `%ff`.
  */
 function decodeSegment(segment: string): string {
   let text = segment;
@@ -20,8 +19,8 @@ function decodeSegment(segment: string): string {
 }
 
 /**
- * A path that may be logged and returned: without scheme, host and query, and without API keys or tokens. These are
- * recognised by their position, even if they are percent-encoded, mistyped or cut off.
+ * Returns a path that is safe to log and echo: without scheme, host, query, API keys or tokens. Keys are also detected
+ * by position, so percent-encoded, mistyped and truncated ones are redacted too.
  */
 export function redactPath(url: string | undefined): string {
   const path = /^[^?#]*/.exec(url ?? '')?.[0].replace(/^[a-z][a-z0-9+.-]*:\/\/[^/]*/i, '') ?? '';

@@ -8,15 +8,15 @@ export type ReadLevel = 'linearizable' | 'local';
 
 export interface ReadConsistency {
   readonly level: ReadLevel;
-  /** Only with `local`: the greatest age of the state, in milliseconds. */
+  /** Only with `local`: the maximum age of the state, in milliseconds. */
   readonly maxStalenessMs: number | null;
-  /** The answer must reflect at least this log index. */
+  /** The response must reflect at least this log index. */
   readonly minIndex: number | null;
 }
 
 export const linearizable: ReadConsistency = { level: 'linearizable', maxStalenessMs: null, minIndex: null };
 
-/** What is known of a request besides its parameters. Built once by middleware; guards fill in the actor. */
+/** Per-request state. Created by middleware; guards add the actor. */
 export interface RequestContext extends Caller {
   readonly requestId: string;
   /** W3C traceparent as received, or null. */
@@ -27,41 +27,41 @@ export interface RequestContext extends Caller {
   readonly ifMatch: string | null;
   /** If-None-Match as received, or null. */
   readonly ifNoneMatch: string | null;
-  /** The client's address, as far as TRUST_PROXY lets it be known. */
+  /** The client's address, resolved according to TRUST_PROXY. */
   readonly address: string;
-  /** Tells this request from others with its command id; known once the body is read. */
+  /** Distinguishes this request from others with the same command ID. Set once the body is read. */
   fingerprint: string;
-  /** Only with an Idempotency-Key. */
+  /** Set only with an Idempotency-Key. */
   plainHash?: RequestMark['plainHash'];
   isOfThisRequest?: RequestMark['isOfThisRequest'];
-  /** Marks the request when its body has been read. */
+  /** Fingerprints the request once its body is read. */
   readonly marks?: RequestMarks;
-  /** Why the body was not read; the caller was unknown at that time. */
+  /** Why the body was left unread: the caller was not authenticated at that point. */
   bodyRefusal?: Rejected;
-  /** The user behind the access token; null on public routes. */
+  /** The authenticated user; null on public routes. */
   actorId: string | null;
-  /** The restrictions of the token with which a program acts for the user. */
+  /** The API token's restrictions, if the request uses one. */
   token?: TokenLimits;
-  /** The login that the access token was issued for. */
+  /** The session that the access token was issued for. */
   sessionId?: string | null;
-  /** The id of the command that this request proposes. */
+  /** The ID of the command that this request proposes. */
   commandId: string;
   /**
-   * The guard used a state that was not confirmed for this request. Before a refusal that does not come from the log,
-   * the state has to be confirmed.
+   * The guard read local state without a read barrier. The state must be confirmed before returning a rejection that
+   * does not come from the log.
    */
   isUnconfirmed?: boolean;
-  /** The index of the state; set after the read barrier, because then every answer reflects it. */
+  /** Returns the state's log index. Set after the read barrier, from which point every response reflects it. */
   stateIndex?: () => number;
-  /** How old the state of this node may be; for reads that take it as it is. */
+  /** Returns the maximum staleness of this node's state. Set for local reads. */
   stateAgeMs?: () => number;
-  /** The e-mail addresses in the client certificate, in lower case; only with ADMIN_TLS_CA. */
+  /** The lower-cased email addresses in the client certificate. Set only with ADMIN_TLS_CA. */
   certifiedEmails?: readonly string[];
-  /** The project behind the API key on read routes. */
+  /** The API key's project, on read routes. */
   apiKeyProjectId: string | null;
 }
 
-/** What a request is recognised by when it is repeated. */
+/** The fields that identify a retry of the same request. */
 export type RequestIdentity = Pick<RequestContext, 'commandId' | 'fingerprint' | 'plainHash' | 'isOfThisRequest'>;
 
 export type ContextRequest = Request & { context: RequestContext };

@@ -8,8 +8,8 @@ const ofProcess = randomUUID().slice(0, 24);
 let count = randomInt(2 ** 47);
 
 /**
- * A UUID that no other request has: the first 24 characters are those of the process, the others count. To draw a random one
- * for each request would take a hundredth of the time of a plain read.
+ * Returns a unique UUID: a random 24-character prefix per process, plus a counter. Generating a random UUID per request
+ * would cost 1% of a simple read.
  */
 const newRequestId = (): string => ofProcess + (count++).toString(16).padStart(12, '0');
 
@@ -18,7 +18,7 @@ export const header = (request: Pick<IncomingMessage, 'headers'>, name: string):
   return typeof value === 'string' ? value : null;
 };
 
-/** The id from the caller if its format is safe for logs and the audit trail, otherwise a new one. */
+/** Returns the caller's request ID if it is safe for the logs and the audit log, otherwise a new one. */
 export function requestIdOf(request: Pick<IncomingMessage, 'headers'>): string {
   const given = header(request, 'x-request-id');
   return given !== null && saneRequestId.test(given) && !holdsCredential(given) ? given : newRequestId();

@@ -8,8 +8,8 @@ const [request, other] = [
   hashOf('POST /v1/users {"password":"winter"}'),
 ];
 
-describe('the mark of a request with an Idempotency-Key', () => {
-  it('is the same on all nodes, and another one for another request, key or secret', () => {
+describe('the fingerprint of a request with an Idempotency-Key', () => {
+  it('is the same on all nodes, and differs by request, key and secret', () => {
     const { fingerprint } = new RequestMarks([old]).of('key', request);
     expect(new RequestMarks([old, next]).of('key', request).fingerprint).toBe(fingerprint);
     const others = [
@@ -21,14 +21,14 @@ describe('the mark of a request with an Idempotency-Key', () => {
     for (const mark of [fingerprint, ...others]) expect(mark).not.toContain(request.slice(0, 10));
   });
 
-  it('is recognised while the secret is replaced, and afterwards', () => {
+  it('still matches during and after a secret rotation', () => {
     const kept = new RequestMarks([old]).of('key', request).fingerprint;
     for (const secrets of [[old], [old, next], [next, old], [next]])
       expect(new RequestMarks(secrets).of('key', request).isOfThisRequest?.(kept)).toBe(true);
     expect(new RequestMarks([next, old]).of('key', other).isOfThisRequest?.(kept)).toBe(false);
   });
 
-  it('stands for the plain hash that an older release has stored, before and after that is replaced', () => {
+  it('matches a plain hash stored by an older release, before and after it is converted', () => {
     const marks = new RequestMarks([old]);
     for (const kept of [request, marks.ofStored(request)]) {
       expect(marks.of('key', request).isOfThisRequest?.(kept)).toBe(true);

@@ -2,8 +2,8 @@ import { jsonText } from '@config-guardian/values';
 import type { InputError } from '../problems/rejected';
 
 /**
- * The bytes of MAX_RESPONSE_BYTES that a response has left for details: differences, overrides and errors. All items of
- * the response share one budget, because a limit for each item would be multiplied by their number.
+ * Tracks how much of MAX_RESPONSE_BYTES is left for a response's details: diffs, overrides and errors. All items share
+ * one budget, because a per-item limit would be multiplied by the number of items.
  */
 export class ResponseBudget {
   #remaining: number;
@@ -16,12 +16,12 @@ export class ResponseBudget {
     return this.#remaining;
   }
 
-  /** Accounts for a value that is sent whether it fits or not. */
+  /** Charges for a value that is sent whether or not it fits. */
   spend(value: unknown): void {
     this.#remaining = Math.max(0, this.#remaining - bytesOf(value));
   }
 
-  /** Accounts for the value if it fits. Otherwise the caller sends something shorter, and marks it as shortened. */
+  /** Charges for the value if it fits. Otherwise the caller sends something shorter and marks it as truncated. */
   trySpend(value: unknown): boolean {
     const bytes = bytesOf(value);
     if (bytes > this.#remaining) return false;
@@ -29,10 +29,10 @@ export class ResponseBudget {
     return true;
   }
 
-  /** The errors of one item, or a single entry in their place if they do not fit. */
+  /** Returns an item's errors, or a single placeholder if they do not fit. */
   fitErrors(pointer: string, errors: readonly InputError[]): readonly InputError[] {
     if (errors.length === 0 || this.trySpend(errors)) return errors;
-    return [{ pointer, message: 'has errors that do not fit into this response: check it separately' }];
+    return [{ pointer, message: 'has errors that do not fit in this response; validate it separately' }];
   }
 }
 

@@ -2,16 +2,16 @@ import { jsonText } from '@config-guardian/values';
 import type { Page, PageLimits } from './page';
 import { encodeCursor } from './page';
 
-/** A place where a search has looked, and what it found there, if anything. */
+/** A key that a search examined, and the item found there, if any. */
 export interface Searched<Item> {
   readonly key: string;
   readonly item?: Item | undefined;
 }
 
-/** A page with something on it ends after so many places with nothing: the next one goes on from there. */
+/** A non-empty page ends after this many keys without a match. The next page resumes from there. */
 const mostInVain = 2_000;
 
-/** As `toPage`, for items that have to be searched for. The cursor is the key of the last place. */
+/** Like `toPage`, for items found by scanning. The cursor is the last key examined. */
 export async function toSearchedPage<Item>(
   places: AsyncIterable<Searched<Item>>,
   { limit, maxBytes }: PageLimits,

@@ -11,5 +11,5 @@ const sentProblems = new WeakMap<ServerResponse, SentProblem>();
 export const rememberProblem = (response: ServerResponse, { status, code, detail }: SentProblem): void =>
   void sentProblems.set(response, { status, code, detail });
 
-/** The problem in this response, if it has one. */
+/** Returns the problem that was sent in this response, if any. */
 export const problemIn = (response: ServerResponse): SentProblem | undefined => sentProblems.get(response);

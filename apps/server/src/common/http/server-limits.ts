@@ -5,8 +5,8 @@ import type { Server as ConnectionServer } from 'node:net';
 export const unreadAnswerMs = 30_000;
 
 /**
- * How long to wait for the rest of a request, and for the next one on a connection. Proxies and balancers keep idle
- * connections for a minute. If this side closed them earlier, a request on its way would be lost.
+ * Sets the timeouts for receiving a request and for idle connections. Proxies and load balancers keep idle connections
+ * open for a minute; if the server closed them sooner, an in-flight request could be lost.
  */
 export function limitWaiting(server: Server, keepAliveMs: number): void {
   server.keepAliveTimeout = keepAliveMs;
@@ -17,15 +17,15 @@ export function limitWaiting(server: Server, keepAliveMs: number): void {
 const toldEveryMs = 60_000;
 
 /**
- * The machine may have no memory or file left for a connection. Only its client is affected, but without a listener the
- * process would end. Logged now and then only, because the next client comes at once.
+ * Keeps the process alive when `accept` fails for lack of memory or file descriptors, which affects only one client.
+ * The warning is rate-limited, because the next client is likely to fail too.
  */
 export function outliveLostConnections(server: ConnectionServer, log: { warn(text: string): void }): void {
   let toldAt = Number.NEGATIVE_INFINITY;
   server.on('error', ({ syscall, message }: NodeJS.ErrnoException) => {
-    // The caller of `listen` handles errors of listening.
+    // The caller of `listen` handles listen errors.
     if (syscall !== 'accept' || performance.now() - toldAt < toldEveryMs) return;
     toldAt = performance.now();
-    log.warn(`a connection was lost before it was taken: ${message}`);
+    log.warn(`failed to accept a connection: ${message}`);
   });
 }

@@ -1,17 +1,21 @@
 import { ApiProperty } from '@nestjs/swagger';
 
-/** Members that every stored resource shows. */
-/** What the reader may call somebody who is named by id beside it. */
+/** Documents the display name that accompanies a user ID. */
 export const nameProperty = {
   type: String,
   nullable: true,
   example: 'ada@example.com',
   description:
-    'Who that is now: the e-mail address, if you may see it, else the part before the @. Null for the node itself and for a user who was deleted.',
+    "The user's current email address if you are allowed to see it, otherwise the part before the @. Null for " +
+    'the system and for deleted users.',
 };
 
 export abstract class StampedDto {
-  @ApiProperty({ type: 'integer', example: 42, description: 'Log index of the last change; the ETag is made of it.' })
+  @ApiProperty({
+    type: 'integer',
+    example: 42,
+    description: 'The log index of the last change. The ETag is derived from it.',
+  })
   readonly modIndex: number;
 
   @ApiProperty({ format: 'date-time', example: '2026-01-31T12:00:00.000Z' })
@@ -20,7 +24,7 @@ export abstract class StampedDto {
   @ApiProperty({
     type: String,
     nullable: true,
-    description: 'User id; null for the node itself.',
+    description: 'A user ID, or null for the system.',
     example: '0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11',
   })
   readonly createdBy: string | null;

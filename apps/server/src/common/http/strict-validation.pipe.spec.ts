@@ -36,7 +36,7 @@ class ListDto {
   readonly names!: readonly string[];
 }
 
-describe('a value of a wrong type', () => {
+describe('a value of the wrong type', () => {
   it.each<[Dto, object, string]>([
     [CreateProjectDto, { name: 7 }, '/name isString'],
     [CreateProjectDto, { name: null }, '/name isString'],
@@ -50,11 +50,11 @@ describe('a value of a wrong type', () => {
     [RollbackDto, { targetVersion: '1' }, '/targetVersion isInt'],
     [GrantRoleDto, { role: 7 }, '/role isIn'],
     [ListDto, { names: 'shop' }, '/names isArray'],
-  ])('is blamed on its type: %p %j', (dto, body, expected) => {
+  ])('is reported as a type error: %p %j', (dto, body, expected) => {
     expect(problemOf('body', dto, body)?.errors?.map(place)).toEqual([expected]);
   });
 
-  it('is told apart from one that is missing, and from one of the right type', () => {
+  it('is distinguished from a missing value and from an out-of-range one', () => {
     expect(problemOf('body', CreateProjectDto, {})?.errors?.map(place)).toEqual(['/name required']);
     expect(problemOf('body', CreateSchemaDto, { name: 'x' })?.errors?.map(place)).toEqual(['/content required']);
     expect(problemOf('query', DiffQuery, { from: '1' })?.errors?.map(place)).toEqual(['to required']);
@@ -67,13 +67,13 @@ describe('a value of a wrong type', () => {
   });
 });
 
-describe('the detail of a problem', () => {
-  it('names the first wrong place', () => {
-    expect(problemOf('body', CreateProjectDto, { nmae: 'x', name: 'x' })?.detail).toBe('/nmae: is not known here');
-    expect(problemOf('query', PageQuery, { limit: '0' })?.detail).toBe('limit: must be a whole number from 1 to 200');
+describe('the problem detail', () => {
+  it('names the first invalid field', () => {
+    expect(problemOf('body', CreateProjectDto, { nmae: 'x', name: 'x' })?.detail).toBe('/nmae: is not recognized');
+    expect(problemOf('query', PageQuery, { limit: '0' })?.detail).toBe('limit: must be an integer from 1 to 200');
   });
 
-  it.each([[[]], [null], ['x'], [undefined]])('says of the body %j as a whole what it must be', (body) => {
+  it.each([[[]], [null], ['x'], [undefined]])('says that the body %j must be an object', (body) => {
     const problem = problemOf('body', CreateProjectDto, body);
     expect(problem?.detail).toBe('The body must be a JSON object.');
     expect(problem?.errors).toMatchObject([{ pointer: '' }]);
@@ -84,25 +84,25 @@ describe('the detail of a problem', () => {
   });
 });
 
-describe('what is said of a member', () => {
+describe('the error message for a field', () => {
   it.each([
     [CreateUserDto, { email: 5, password: 7, name: 8 }, ['email', 'password', 'name']],
     [CreateUserDto, { email: null, password: [] }, ['email', 'password']],
     [CreateProjectDto, { name: 5 }, ['name']],
     [CreateProjectDto, { name: null }, ['name']],
     [CreateSchemaDto, { name: {}, content: 1 }, ['name']],
-  ] as const)('of a wrong type is its type: %p %j', (dto, body, wrong) => {
+  ] as const)('names the expected type: %p %j', (dto, body, wrong) => {
     const errors = wrong.map((name) => ({ pointer: `/${name}`, keyword: 'isString', message: 'must be a string' }));
     expect(problemOf('body', dto, body)?.errors).toEqual(errors);
   });
 
-  it('that is empty and must not be is just that', () => {
+  it('says that the field must not be empty', () => {
     expect(problemOf('query', FindConfigsQuery, { q: '' })?.detail).toBe('q: must not be empty');
     const config = { key: 'k', schemaId: '', content: 1 };
     expect(problemOf('body', CreateConfigDto, config)?.detail).toBe('/schemaId: must not be empty');
   });
 
-  it('that is missing is that it is required', () => {
+  it('says that a missing field is required', () => {
     const errors = ['email', 'password'].map((name) => ({
       pointer: `/${name}`,
       keyword: 'required',
@@ -122,7 +122,7 @@ describe('a name', () => {
     [UpdateSchemaDto, { content: {} }],
   ];
 
-  it.each(['', '   ', '\t\n', '\u00a0\u3000', '\u200b', ' \u200d\ufeff '])('that is blank is refused: %j', (name) => {
+  it.each(['', '   ', '\t\n', '\u00a0\u3000', '\u200b', ' \u200d\ufeff '])('is rejected if blank: %j', (name) => {
     for (const [dto, body] of named) {
       expect(problemOf('body', dto, { ...body, name })?.errors).toMatchObject([
         { pointer: '/name', keyword: 'matches', message: 'must not be blank' },
@@ -130,11 +130,11 @@ describe('a name', () => {
     }
   });
 
-  it.each(['x', ' x ', '名', '👩‍🚀', '-'])('that shows is taken: %j', (name) => {
+  it.each(['x', ' x ', '名', '👩‍🚀', '-'])('is accepted if it has a visible character: %j', (name) => {
     for (const [dto, body] of named) expect(problemOf('body', dto, { ...body, name })).toBeUndefined();
   });
 
-  it('of a user may be null or left out', () => {
+  it('may be null or omitted for a user', () => {
     for (const dto of [CreateUserDto, UpdateUserDto]) {
       expect(problemOf('body', dto, { ...user, name: null })).toBeUndefined();
       expect(problemOf('body', dto, user)).toBeUndefined();

@@ -11,8 +11,9 @@ const rules = { forbidUnknownValues: false } as const;
 const primitives = new Set<unknown>([String, Number, Boolean, Array, Object, undefined]);
 
 /**
- * Checks bodies and queries against their DTO. Unknown members are refused. A body is copied member by member and not
- * transformed: its types are JSON's already, and deep copies of a content would cost time and could change it.
+ * Validates bodies and queries against their DTO and rejects unknown fields. A body is shallow-copied rather than
+ * transformed: its values already have JSON types, and deep-copying a config's content would be slow and could alter
+ * it.
  */
 export class StrictValidationPipe implements PipeTransform {
   transform(value: unknown, { metatype, type, data }: ArgumentMetadata): unknown {
@@ -34,7 +35,7 @@ export class StrictValidationPipe implements PipeTransform {
     const instance = place === 'pointer' ? Object.assign(new dto(), members) : plainToInstance(dto, members);
     const failures = known.size > 0 ? validateSync(instance, rules) : [];
     const errors = [
-      ...unknown.map((name) => inputError(name, place, 'unknown', 'is not known here')),
+      ...unknown.map((name) => inputError(name, place, 'unknown', 'is not recognized')),
       ...failures.map((failure) => toInputError(failure, place)),
       ...findRefusedCharacters(instance, place),
     ];
@@ -48,7 +49,10 @@ type KnownMembers = ReadonlyMap<string, number | undefined>;
 
 const membersOf = new Map<Type<object>, KnownMembers>();
 
-/** The members that a DTO has rules for. Only these are ever copied: a body may name `__proto__` or `constructor`. */
+/**
+ * Returns the fields that a DTO has rules for. Only these are copied, because a body may contain `__proto__` or
+ * `constructor`.
+ */
 function knownMembers(dto: Type<object>): KnownMembers {
   const cached = membersOf.get(dto);
   if (cached) return cached;
@@ -61,10 +65,7 @@ function knownMembers(dto: Type<object>): KnownMembers {
   return known;
 }
 
-/**
- * class-validator checks every item of a list even if the list is too long. One surplus item is enough to have it
- * rejected.
- */
+/** class-validator checks every item even if the array is too long. One extra item is enough to get it rejected. */
 const withoutSurplusItems = (value: unknown, maxItems: number | undefined): unknown =>
   maxItems !== undefined && Array.isArray(value) && value.length > maxItems ? value.slice(0, maxItems + 1) : value;
 
@@ -94,39 +95,39 @@ const inputError = (name: string, place: Place, keyword: string, message: string
   place === 'pointer' ? { pointer: pointerOf([name]), keyword, message } : { parameter: name, keyword, message };
 
 /**
- * Rules about type and format, the most basic first. A value of the wrong type usually breaks the rules about size and
- * content too, which say less.
+ * Type and format rules, most basic first. A value of the wrong type usually also fails the size and content rules,
+ * whose messages are less helpful.
  */
 const typeRules = ['isArray', 'arrayMaxSize', 'isString', 'isInt', 'isBoolean', 'isEmail', 'isIn', 'rfc3339'];
 
-/** The message of class-validator for an empty text. */
+/** class-validator's message for an empty string. */
 const atLeastOne = 'must be longer than or equal to 1 characters';
 
-/** Reports only the most basic rule that is broken. */
+/** Reports only the most basic rule that failed. */
 function toInputError({ property, value, constraints }: ValidationError, place: Place): InputError {
   if (value === undefined) return inputError(property, place, 'required', 'is required');
   const broken = Object.entries(constraints ?? {});
   const rule = typeRules.find((name) => constraints?.[name] !== undefined);
-  const [keyword, message] = broken.find(([name]) => name === rule) ?? broken[0] ?? ['invalid', 'is wrong'];
+  const [keyword, message] = broken.find(([name]) => name === rule) ?? broken[0] ?? ['invalid', 'is invalid'];
   const text = message.startsWith(`${property} `) ? message.slice(property.length + 1) : message;
   return inputError(property, place, keyword, text === atLeastOne ? 'must not be empty' : text);
 }
 
-/** PostgreSQL cannot store NUL in a text column. In a content it is allowed, because JSON escapes it. */
+/** PostgreSQL cannot store NUL in a text column. It is allowed in a config's content, where JSON escapes it. */
 function findRefusedCharacters(instance: object, place: Place): InputError[] {
   return Object.entries(instance)
     .filter(([name, member]) => name !== 'content' && typeof member === 'string' && member.includes('\0'))
-    .map(([name]) => inputError(name, place, 'noNul', 'must not hold a NUL character'));
+    .map(([name]) => inputError(name, place, 'noNul', 'must not contain a NUL character'));
 }
 
-/** Longer than any valid name or id; routes have stricter checks of their own. */
+/** Longer than any valid name or ID. Routes apply their own stricter checks. */
 const longestPathParameter = 1000;
 
 function checkPathParameter(value: unknown, name = 'path'): unknown {
   if (typeof value !== 'string') return value;
   const refuse = (message: string): never => reject('validation-failed', { errors: [{ parameter: name, message }] });
-  if (value.includes('\0')) refuse('must not hold a NUL character');
+  if (value.includes('\0')) refuse('must not contain a NUL character');
   if (value.length > longestPathParameter)
-    refuse(`must be at most ${longestPathParameter} characters long, and has ${value.length}`);
+    refuse(`must be at most ${longestPathParameter} characters long (got ${value.length})`);
   return value;
 }

@@ -4,7 +4,7 @@ import { IsIn, IsOptional } from 'class-validator';
 
 export type TrueOrFalse = 'true' | 'false';
 
-/** A parameter of a query that is `true` or `false`. */
+/** An optional query parameter that is the string `true` or `false`. */
 export const TakesTrueOrFalse = (fallback: TrueOrFalse, description: string) =>
   applyDecorators(
     ApiPropertyOptional({ enum: ['true', 'false'], default: fallback, description }),

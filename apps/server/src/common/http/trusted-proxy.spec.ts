@@ -11,7 +11,7 @@ const requestFrom = (remoteAddress: string | undefined, forwarded?: string) =>
     headers: forwarded === undefined ? {} : { 'x-forwarded-for': forwarded },
   }) as unknown as IncomingMessage;
 
-describe('the address of a client', () => {
+describe('clientAddresses', () => {
   it.each([
     ['false', '127.0.0.1', '192.0.2.1', '127.0.0.1'],
     ['1', '127.0.0.1', '192.0.2.1', '192.0.2.1'],
@@ -21,12 +21,15 @@ describe('the address of a client', () => {
     ['loopback', '192.0.2.7', '192.0.2.1', '192.0.2.7'],
     ['loopback', '127.0.0.1', undefined, '127.0.0.1'],
     ['loopback', undefined, '192.0.2.1', ''],
-  ])('with TRUST_PROXY=%s, from %s for %s, is %s, as for the routes', (setting, remote, forwarded, expected) => {
-    const trustProxy = parseTrustProxy(setting) ?? false;
-    const request = requestFrom(remote, forwarded);
-    expect(clientAddresses(trustProxy)(request)).toBe(expected);
-    if (remote === undefined) return;
-    const app = express().set('trust proxy', typeof trustProxy === 'object' ? [...trustProxy] : trustProxy);
-    expect((Object.assign(Object.create(app.request), request, { app }) as Request).ip).toBe(expected);
-  });
+  ])(
+    'with TRUST_PROXY=%s, peer %s and X-Forwarded-For %s, returns %s as Express does',
+    (setting, remote, forwarded, expected) => {
+      const trustProxy = parseTrustProxy(setting) ?? false;
+      const request = requestFrom(remote, forwarded);
+      expect(clientAddresses(trustProxy)(request)).toBe(expected);
+      if (remote === undefined) return;
+      const app = express().set('trust proxy', typeof trustProxy === 'object' ? [...trustProxy] : trustProxy);
+      expect((Object.assign(Object.create(app.request), request, { app }) as Request).ip).toBe(expected);
+    },
+  );
 });

@@ -4,13 +4,15 @@ import type { TrustProxy } from '../settings/trust-proxy';
 
 type Trusts = (address: string, hop: number) => boolean;
 
-/** Which proxies Express trusts with the same setting. */
+/** Trusts the same proxies as Express does with this setting. */
 function trusts(trustProxy: Exclude<TrustProxy, false>): Trusts {
   if (typeof trustProxy === 'number') return (_address, hop) => hop < trustProxy;
   return compile([...trustProxy]);
 }
 
-/** Whether the client used TLS, to this process or to a trusted proxy, as `request.secure` of Express has it. */
+/**
+ * Equivalent to Express's `request.secure`: whether the client used TLS, either to this process or to a trusted proxy.
+ */
 export function secureRequests(trustProxy: TrustProxy, isTls: boolean): (request: IncomingMessage) => boolean {
   if (trustProxy === false) return () => isTls;
   const isTrusted = trusts(trustProxy);
@@ -21,10 +23,10 @@ export function secureRequests(trustProxy: TrustProxy, isTls: boolean): (request
   };
 }
 
-/** The client's address as `request.ip` of Express has it, which depends on TRUST_PROXY. */
+/** Equivalent to Express's `request.ip`: the client's address according to TRUST_PROXY. */
 export function clientAddresses(trustProxy: TrustProxy): (request: IncomingMessage) => string {
   if (trustProxy === false) return ({ socket }) => socket.remoteAddress ?? '';
   const isTrusted = trusts(trustProxy);
-  // The address of a closed connection is no longer known.
+  // A closed socket no longer has a remote address.
   return (request) => (request.socket.remoteAddress === undefined ? '' : proxyAddr(request, isTrusted));
 }

@@ -1,25 +1,25 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 
-/** The rest of a body is read and dropped until nothing comes for so long, or until it has taken so long in all. */
+/** The rest of a body is discarded until the client goes idle or the total time runs out. */
 const silenceMs = 1_000;
 const mostMs = 30_000;
 
 /**
- * A request can be answered before its body is complete, because it is too large or nobody may send it. If the
- * connection ended then, a client that is still sending would see a broken connection instead of the response. So the
- * whole response is sent at once, but it ends only when the client has finished or stopped sending.
+ * A response can be sent before the request body is complete, for example if it is too large or unauthorized. If the
+ * connection closed then, a client that is still sending would see a reset instead of the response. So this sends the
+ * whole response immediately, but ends it only once the client has finished or stopped sending.
  */
 export function hearOut(request: IncomingMessage, response: ServerResponse): void {
   const { 'content-length': length = '0', 'transfer-encoding': coding } = request.headers;
   if (length === '0' && coding === undefined) return;
-  // Taken before a middleware wraps them: after its `end`, the `write` of such a wrapper does nothing.
+  // Capture these before middleware wraps them: a wrapper's `write` does nothing after its `end`.
   const write = response.write.bind(response) as (...given: Written) => boolean;
   const end = response.end.bind(response) as (...given: readonly unknown[]) => ServerResponse;
   response.end = (...given: readonly unknown[]): ServerResponse => {
     if (request.complete || request.destroyed) return end(...given);
     const [chunk = '', encoding = 'utf8'] = given.filter((one) => typeof one !== 'function') as Partial<Written>;
     const bytes = typeof chunk === 'string' ? Buffer.from(chunk, encoding) : chunk;
-    // With its length, a client has the whole response before the end.
+    // Content-Length lets the client see that the response is complete before it ends.
     if (!response.headersSent && bytes.byteLength > 0) response.setHeader('Content-Length', bytes.byteLength);
     if (bytes.byteLength > 0) write(bytes, encoding);
     else response.flushHeaders();

@@ -51,44 +51,48 @@ function expectProblem(answer: RawAnswer, code: ProblemCode): void {
 
 const isClosed = (answer: RawAnswer): void => expect(answer.head).toMatch(/^Connection: close$/im);
 
-describe('what Node cannot read as a request', () => {
+describe('a request that Node cannot parse', () => {
   const unreadable: readonly (readonly [string, ProblemCode, string])[] = [
-    ['no HTTP at all', 'malformed-request', head('nonsense')],
+    ['data that is not HTTP', 'malformed-request', head('nonsense')],
     ['an unknown method', 'malformed-request', head('STEAL / HTTP/1.1', 'Host: x')],
     ['an unknown version', 'malformed-request', head('GET / HTTP/9.9', 'Host: x')],
     ['a header name with a NUL', 'malformed-request', head('GET / HTTP/1.1', 'Host: x', 'X\0: y')],
     ['no Host', 'malformed-request', head('GET / HTTP/1.1')],
     ['two Hosts', 'malformed-request', head('GET / HTTP/1.1', 'Host: x', 'host: x')],
     ['two Hosts in HTTP/1.0', 'malformed-request', head('GET / HTTP/1.0', 'Host: x', 'Host: y')],
-    ['a Host that is none', 'malformed-request', head('GET / HTTP/1.1', 'Host: x y/<>')],
+    ['an invalid Host', 'malformed-request', head('GET / HTTP/1.1', 'Host: x y/<>')],
     ['a tunnel', 'method-not-allowed', head('CONNECT a:1 HTTP/1.1', 'Host: x')],
     ['a target without a path', 'malformed-request', head('GET foo:// HTTP/1.1', 'Host: x')],
     ['two lengths', 'malformed-request', post('Content-Length: 1', 'Content-Length: 2')],
-    ['a length and chunks', 'malformed-request', post('Content-Length: 1', 'Transfer-Encoding: chunked')],
+    [
+      'both Content-Length and chunked encoding',
+      'malformed-request',
+      post('Content-Length: 1', 'Transfer-Encoding: chunked'),
+    ],
     ['a chunk without a size', 'malformed-request', `${post('Transfer-Encoding: chunked')}zz\r\n`],
     ['endless chunk extensions', 'payload-too-large', `${post('Transfer-Encoding: chunked')}1;${'a'.repeat(20_000)}`],
-    ['headers of 20 kB', 'headers-too-large', head('GET / HTTP/1.1', 'Host: x', `X: ${'x'.repeat(20_000)}`)],
+    ['20 kB of headers', 'headers-too-large', head('GET / HTTP/1.1', 'Host: x', `X: ${'x'.repeat(20_000)}`)],
   ];
 
-  it.each(unreadable)('%s: %s, and the connection is closed', async (_what, code, request) => {
+  it.each(unreadable)('%s: returns %s and closes the connection', async (_what, code, request) => {
     const answer = await sendRaw(url, request);
     expectProblem(answer, code);
     isClosed(answer);
     if (code !== 'malformed-request') expect(answer.head).toMatch(/^X-Content-Type-Options: nosniff$/im);
   });
 
-  it('leaves a line in the log with the id that was answered', async () => {
+  it('is logged with the request ID of the response', async () => {
     const { body } = await sendRaw(url, head('nonsense'));
     const { requestId } = JSON.parse(body) as { requestId: string };
     expect(logged).toContainEqual({ reqId: requestId, code: 'HPE_INVALID_METHOD' });
   });
 
-  it('keeps the id of a request whose body breaks off', async () => {
+  it('keeps its request ID if only the body is malformed', async () => {
     const answer = await sendRaw(url, `${post('X-Request-Id: mine', 'Transfer-Encoding: chunked')}zz\r\n`);
     expect(answer.head).toMatch(/^X-Request-Id: mine$/im);
   });
 
-  it('headers that do not come in time: request-timeout', async () => {
+  it('returns request-timeout when the headers arrive too slowly', async () => {
     server.headersTimeout = 50;
     try {
       expectProblem(await sendRaw(url, 'GET / HTTP/1.1\r\nHost: x\r\n'), 'request-timeout');
@@ -98,24 +102,24 @@ describe('what Node cannot read as a request', () => {
   });
 });
 
-describe('a body that is too large', () => {
+describe('an oversized body', () => {
   function begun(...parts: readonly string[]): Socket {
     const socket = connect(Number(new URL(url).port), '127.0.0.1');
     for (const part of parts) socket.write(part);
     return socket;
   }
 
-  it('is refused by its length, before it is sent', async () => {
+  it('is rejected by its Content-Length before it is sent', async () => {
     const answer = await answerOf(begun(post('Content-Length: 1001')));
     expectProblem(answer, 'payload-too-large');
   });
 
-  it('is refused as soon as it has become too large, when its length is not told', async () => {
+  it('is rejected as soon as a chunked body exceeds the limit', async () => {
     const socket = begun(post('Transfer-Encoding: chunked'), chunk('"'.padEnd(600)), chunk(''.padEnd(600)));
     expectProblem(await answerOf(socket), 'payload-too-large');
   });
 
-  it('is told to a client that goes on sending for a moment', async () => {
+  it('is reported to a client that keeps sending briefly', async () => {
     const socket = begun(post('Content-Length: 3000000'), 'x'.repeat(1_000_000));
     const answer = answerOf(socket);
     await once(socket, 'data');
@@ -123,7 +127,7 @@ describe('a body that is too large', () => {
     expectProblem(await answer, 'payload-too-large');
   });
 
-  it('is told before the connection ends, which waits until the client has sent all', async () => {
+  it('is reported immediately, and the connection stays open until the client has sent everything', async () => {
     const socket = begun(post('Content-Length: 3000000', 'Connection: close'), 'x'.repeat(1_000_000));
     const errors: unknown[] = [];
     socket.on('error', (error) => errors.push(error));
@@ -137,19 +141,19 @@ describe('a body that is too large', () => {
     expect([errors, socket.bytesWritten > 3_000_000]).toEqual([[], true]);
   });
 
-  it('does not keep the connection of a client that has stopped sending', async () => {
+  it('closes the connection once the client stops sending', async () => {
     const socket = begun(post('Content-Length: 3000000', 'Connection: close'), 'x'.repeat(1_000_000));
     expectProblem(await answerOf(socket), 'payload-too-large');
   });
 
-  it('does not end the connection of a client that has sent it all', async () => {
+  it('leaves the connection usable once the client has sent everything', async () => {
     const next = head('GET / HTTP/1.1', 'Host: x', 'Connection: close');
     const answer = await answerOf(begun(post('Content-Length: 1001'), 'x'.repeat(1001), next));
     expect(answer.status).toBe(413);
     expect(answer.body).toMatch(/HTTP\/1\.1 200 OK/);
   });
 
-  it('is not asked for: a client that waits for 100 Continue gets 413 at once', async () => {
+  it('gets an immediate 413 instead of 100 Continue', async () => {
     const answer = await answerOf(begun(post('Content-Length: 1001', 'Expect: 100-continue')));
     expectProblem(answer, 'payload-too-large');
     isClosed(answer);
@@ -157,7 +161,7 @@ describe('a body that is too large', () => {
 });
 
 describe('a client that waits for 100 Continue', () => {
-  it('is told to go on, and answered', async () => {
+  it('gets 100 Continue, then the response', async () => {
     const socket = connect(Number(new URL(url).port), '127.0.0.1');
     socket.write(post('Content-Length: 2', 'Expect: 100-continue', 'Connection: close'));
     const answer = answerOf(socket);
@@ -167,7 +171,7 @@ describe('a client that waits for 100 Continue', () => {
     expect((await answer).body).toMatch(/HTTP\/1\.1 200 OK[^]*42$/);
   });
 
-  it('over HTTP/1.0, which has no such answer, gets only the one to its request', async () => {
+  it('gets only the final response over HTTP/1.0', async () => {
     const request = head(
       'POST /x HTTP/1.0',
       'Content-Type: application/json',
@@ -179,14 +183,14 @@ describe('a client that waits for 100 Continue', () => {
     expect(answer.body).toBe('42');
   });
 
-  it('for a body of a type that nobody takes is refused at once, and the connection is closed', async () => {
+  it('is rejected immediately and disconnected if the media type is unsupported', async () => {
     const request = head('POST / HTTP/1.1', 'Host: x', 'Content-Type: text/plain', 'Content-Length: 2');
     const answer = await sendRaw(url, request.replace(/\r\n\r\n$/, '\r\nExpect: 100-continue\r\n\r\n'));
     expectProblem(answer, 'unsupported-media-type');
     isClosed(answer);
   });
 
-  it('and one that expects something else is answered all the same', async () => {
+  it('is served normally if it sends a different Expect value', async () => {
     const request = head('GET / HTTP/1.1', 'Host: x', 'Expect: miracles', 'Connection: close');
     expect((await sendRaw(url, request)).status).toBe(200);
   });

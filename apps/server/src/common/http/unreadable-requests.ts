@@ -9,35 +9,36 @@ import { requestIdOf } from './request-id';
 import { hearOut } from './unfinished-requests';
 import { plainHeaders } from './middleware/security-headers.middleware';
 
-/** The response that Node is sending on a connection, if any. */
+/** A socket with the response that Node is currently sending on it, if any. */
 type HttpSocket = Socket & { readonly _httpMessage?: ServerResponse | null };
 
 type Log = Pick<PinoLogger, 'info'>;
 
-/** Emitted by a server, with the code, for each problem that no listener of `request` sees. */
+/** Emitted on the server, with the problem code, for each problem that `request` listeners never see. */
 export const problemToldEvent = 'problemTold';
 
-/** If Node cannot parse a request, its own response has no body. This sends a problem document instead. */
+/** Node's own response to an unparsable request has no body. This sends a problem document instead. */
 export function answerUnreadableRequests(server: Server, log: Log): void {
   answerWhatIsNotHttp(server, log);
-  // One listener, because each takes a part of the time of a plain read.
+  // A single listener, because each one adds measurably to the cost of a simple read.
   server.prependListener('request', (request: IncomingMessage, response: ServerResponse) => {
     rememberLackOfPath(request);
     closeBehindEndlessBody(request, response);
     hearOut(request, response);
   });
-  // Whoever reads the body asks for it, with `askForBody`. Other expectations may be ignored (RFC 9110, 10.1.1).
+  // The code that reads the body sends 100 Continue with `sendContinue`. Other expectations may be ignored (RFC 9110,
+  // 10.1.1).
   server.on('checkContinue', (request: IncomingMessage, response: ServerResponse) => {
-    // Until the body is requested, nobody knows whether the next bytes are the body or another request.
+    // Until 100 Continue is sent, the next bytes could be either the body or another request.
     response.setHeader('Connection', 'close');
     server.emit('request', request, response);
   });
   server.on('checkExpectation', (request, response) => server.emit('request', request, response));
 }
 
-/** The part for a server that only forwards HTTP. */
+/** Handles protocol errors only, which is enough for a server that just forwards requests. */
 export function answerWhatIsNotHttp(server: Server, log: Log): void {
-  // A Host that is missing is refused behind the middleware that gives a request its id.
+  // The context middleware rejects a missing Host instead, after assigning a request ID.
   (server as Server & { requireHostHeader: boolean }).requireHostHeader = false;
   const refuse = (socket: Socket, rejection: Rejected, requestId: string): void => {
     server.emit(problemToldEvent, rejection.code);
@@ -45,23 +46,25 @@ export function answerWhatIsNotHttp(server: Server, log: Log): void {
   };
   server.on('clientError', (error: NodeJS.ErrnoException, socket: HttpSocket) => {
     if (error.code === 'ECONNRESET' || !socket.writable) return void socket.destroy();
-    // This answer would end up in the middle of another one, of which TLS may still hold the beginning.
+    // Another response has already started, and may still be buffered in TLS. Writing now would corrupt it.
     if (socket._httpMessage?.headersSent) return void socket.destroySoon();
     const rejection = rejectionOf(error);
     const requestId = String(socket._httpMessage?.getHeader('X-Request-Id') ?? randomUUID());
-    log.info({ reqId: requestId, code: error.code }, `request refused: ${rejection.code}`);
+    log.info({ reqId: requestId, code: error.code }, `request rejected: ${rejection.code}`);
     refuse(socket, rejection, requestId);
   });
   // CONNECT asks for a tunnel. Without a listener, Node would close the connection without a response.
   server.on('connect', (request: IncomingMessage, socket: Socket) => {
-    const rejection = new Rejected('method-not-allowed', { detail: 'CONNECT: this is no proxy.' });
+    const rejection = new Rejected('method-not-allowed', {
+      detail: 'CONNECT is not supported: this server is not a proxy.',
+    });
     refuse(socket, rejection, requestIdOf(request));
   });
 }
 
 /**
- * If the end of the body is unclear, or others could see another one (RFC 9112, 6.1), no second request may follow, so
- * the response ends the connection.
+ * Closes the connection after the response if the body's framing is ambiguous (RFC 9112, 6.1), so that no second
+ * request can follow it.
  */
 export function closeBehindEndlessBody({ headers, httpVersion }: IncomingMessage, response: ServerResponse): void {
   const coding = headers['transfer-encoding'];
@@ -69,7 +72,7 @@ export function closeBehindEndlessBody({ headers, httpVersion }: IncomingMessage
   if (httpVersion === '1.0' || !/(^|,)\s*chunked\s*$/i.test(coding)) response.setHeader('Connection', 'close');
 }
 
-/** Express would answer with a page of its own before any middleware runs. */
+/** Rewrites a target without a path, for which Express would send its own error page before any middleware runs. */
 function rememberLackOfPath(request: IncomingMessage): void {
   const { url = '' } = request;
   if (url.startsWith('/') || url === '*' || /^https?:\/\/|^[a-z][a-z0-9+.-]*:\/\/[^/?#]*\//i.test(url)) return;
@@ -84,7 +87,7 @@ export const hasNoPath = (request: IncomingMessage): boolean => withoutPath.has(
 
 /** Tells a client that sent `Expect: 100-continue` to send its body. */
 export function askForBody(request: IncomingMessage, response: ServerResponse): void {
-  // HTTP/1.0 has no such answer (RFC 9110, 10.1.1).
+  // HTTP/1.0 has no 100 Continue (RFC 9110, 10.1.1).
   if (request.httpVersion === '1.0' || !/^100-continue$/i.test(request.headers.expect ?? '')) return;
   response.removeHeader('Connection');
   response.writeContinue();
@@ -95,17 +98,17 @@ function rejectionOf({ code, message }: NodeJS.ErrnoException): Rejected {
     case 'HPE_HEADER_OVERFLOW':
       return new Rejected('headers-too-large');
     case 'HPE_CHUNK_EXTENSIONS_OVERFLOW':
-      return new Rejected('payload-too-large', { detail: 'The chunks of the body carry too many extensions.' });
+      return new Rejected('payload-too-large', { detail: "The request body's chunk extensions are too large." });
     case 'ERR_HTTP_REQUEST_TIMEOUT':
       return new Rejected('request-timeout');
     default:
-      return new Rejected('malformed-request', { detail: message.replace(/^Parse Error: /, 'It is not HTTP: ') });
+      return new Rejected('malformed-request', { detail: message.replace(/^Parse Error: /, 'Invalid HTTP: ') });
   }
 }
 
-/** The complete response as text, for a socket without a response object. */
+/** Formats a raw HTTP response, for a socket without a response object. */
 function problemMessage(rejection: Rejected, requestId: string): string {
-  // The request has no path, so its id identifies it.
+  // The request has no path, so use its ID as the instance.
   const problem = problemDocument(rejection, { path: `urn:uuid:${requestId}`, requestId });
   const body = JSON.stringify(problem);
   const headers = [

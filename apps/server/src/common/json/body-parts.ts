@@ -3,22 +3,22 @@ import type { JsonObject, JsonValue, ParseLimits } from '@config-guardian/values
 import { Rejected } from '../problems/rejected';
 
 /**
- * A long body that another thread has read. The texts of its contents stay texts, and long lists come in parts, so that
- * the main thread never makes many values at once.
+ * A large body that was parsed on a worker thread. Contents stay serialized and long arrays are split into parts, so
+ * that the main thread never has to create many values at once.
  */
 export type BodyParts = readonly BodyMember[] | null;
 
 type BodyMember =
-  /** The canonical text of any value. */
+  /** The canonical JSON of a `content` field. */
   | { readonly kind: 'content'; readonly name: string; readonly text: string }
   | { readonly kind: 'list'; readonly name: string; readonly parts: readonly ListPart[] }
   | { readonly kind: 'object'; readonly name: string; readonly members: readonly BodyMember[] }
   | { readonly kind: 'value'; readonly name: string; readonly text: string };
 
-/** Some items of a list as JSON text, without their contents. */
+/** A slice of an array as JSON text, without the items' `content` fields. */
 export interface ListPart {
   readonly text: string;
-  /** The canonical texts of the contents, with the places of their items in this part. */
+  /** The canonical JSON of each content, with its item's index in this part. */
   readonly contents: readonly (readonly [place: number, text: string])[];
 }
 
@@ -26,16 +26,16 @@ export interface ReadBodyRequest extends ParseLimits {
   readonly bytes: Uint8Array;
 }
 
-/** The one field of a body that is itself a body, with long lists: the promotion of a change request. */
+/** The only nested object that is treated like a body and may hold long arrays: a change request's promotion. */
 export const nestedBody = 'promotion';
 
 const partCharacters = 32 * 1024;
-/** No route takes as many. */
+/** More fields than any route accepts. */
 const mostMembers = 1_000;
-/** No route takes a longer object or list than this, except for contents, `nestedBody` and the lists of a body. */
+/** No route accepts an object or array whose JSON is longer, except for contents, `nestedBody` and top-level arrays. */
 const longestContainer = 4 * 1024;
 
-/** Null if the body is no object. Rejects one with more members than any route takes. */
+/** Splits a body into parts, or returns null if it is not an object. Rejects a body with too many fields. */
 export function partsOf(body: JsonValue): BodyParts {
   return isJsonObject(body) ? membersOf(body, '') : null;
 }
@@ -43,7 +43,7 @@ export function partsOf(body: JsonValue): BodyParts {
 function membersOf(body: JsonObject, pointer: string): readonly BodyMember[] {
   const members = Object.entries(body);
   if (members.length > mostMembers) {
-    const message = `has ${members.length} members, and no request takes more than ${mostMembers}`;
+    const message = `has ${members.length} fields, but the limit is ${mostMembers}`;
     throw new Rejected('validation-failed', { errors: [{ pointer, message }] });
   }
   return members.map(([name, value]): BodyMember => {
@@ -70,7 +70,7 @@ function* listParts(items: readonly JsonValue[]): Generator<ListPart> {
   if (texts.length > 0) yield { text: `[${texts.join()}]`, contents };
 }
 
-/** An item with so many members is refused anyway, so the others are left out. */
+/** An item with too many fields is rejected anyway, so the excess is dropped. */
 const aboutItem = (item: JsonObject): JsonObject =>
   Object.fromEntries(
     Object.entries(item)
@@ -79,7 +79,7 @@ const aboutItem = (item: JsonObject): JsonObject =>
       .map(([name, value]) => [name, short(value)]),
   );
 
-/** An empty object stands for a container that is too long for any route, and is refused like it. */
+/** Replaces an oversized object or array with an empty object, which validation rejects just the same. */
 function short(value: JsonValue): JsonValue {
   if (typeof value !== 'object' || value === null) return value;
   return jsonText(value).length > longestContainer ? {} : value;

@@ -9,8 +9,8 @@ import { readBody } from './read-body';
 const longBodies = new LongBodies();
 const read = (text: string, maxDepth = 10) => longBodies.read({ bytes: Buffer.from(text), maxDepth });
 
-describe('a long body', () => {
-  it('has the same values as a short one, with the contents as texts', async () => {
+describe('a large body', () => {
+  it('parses to the same values as a small one, with contents left as JSON text', async () => {
     const bodies = fc.record(
       {
         content: fc.jsonValue({ maxDepth: 4 }),
@@ -35,7 +35,7 @@ describe('a long body', () => {
     );
   });
 
-  it('keeps the long lists of a promotion in a change request, up to the limit for lists', async () => {
+  it("keeps the long arrays of a change request's promotion, up to the array limit", async () => {
     const keys = Array.from({ length: 5_000 }, (_, n) => `service.number-${n}`);
     const expected = keys.map((key) => ({ key, baseVersion: 1, previousVersion: null }));
     const body = { title: 'Promote', promotion: { projectId: 'p1', keys, expected } };
@@ -46,7 +46,7 @@ describe('a long body', () => {
     });
   });
 
-  it('keeps numbers of contents as they are written, and has plain ones elsewhere', async () => {
+  it('preserves number formatting in contents and converts other numbers', async () => {
     const found = await read('{"expectedVersion": 3.0, "content": {"b": 1.50, "1": 9223372036854775807}}');
     expect(jsonText(found)).toBe('{"expectedVersion":3,"content":{"1":9223372036854775807,"b":1.50}}');
   });
@@ -56,21 +56,21 @@ describe('a long body', () => {
     ['value-not-representable', '{"content": {"a": 1, "a": 2}}'],
     ['value-not-representable', '{"content": [[[[]]]]}'],
     ['value-not-representable', '{"expectedVersion": 1e999}'],
-  ])('is refused like a short one: %s', async (code, text) => {
+  ])('is rejected like a small one: %s', async (code, text) => {
     const ofShort = attempt(() => readBody({ bytes: Buffer.from(text), maxDepth: 4 }));
     await expect(read(text, 4)).rejects.toMatchObject({ code, detail: ofShort.detail });
   });
 
-  it('that no route takes reaches the main thread as something small that none takes either', () => {
+  it('is shrunk before it reaches the main thread if no route would accept it', () => {
     const members = Object.fromEntries(Array.from({ length: 10_000 }, (_, n) => [`m${n}`, n]));
     for (const body of [{ title: members }, { items: [{ key: members }] }] as readonly JsonValue[])
       expect(JSON.stringify(partsOf(body)).length).toBeLessThan(100_000);
     expect(partsOf([members])).toBeNull();
   });
 
-  it('says how many members a body has that no route takes', async () => {
+  it('is rejected with its field count if it has too many fields', async () => {
     const members = Object.fromEntries(Array.from({ length: 1_001 }, (_, n) => [`m${n}`, n]));
-    const errors = [{ pointer: '', message: 'has 1001 members, and no request takes more than 1000' }];
+    const errors = [{ pointer: '', message: 'has 1001 fields, but the limit is 1000' }];
     await expect(read(JSON.stringify(members))).rejects.toMatchObject({
       code: 'validation-failed',
       detail: { errors },
@@ -85,5 +85,5 @@ function attempt(work: () => unknown): Rejected {
     if (error instanceof Rejected) return error;
     throw error;
   }
-  throw new Error('it was not refused');
+  throw new Error('expected a rejection');
 }

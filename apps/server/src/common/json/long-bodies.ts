@@ -7,15 +7,15 @@ import { JobCutOff, WorkerPool } from '../threads/worker-pool';
 import type { BodyParts, ListPart, ReadBodyRequest } from './body-parts';
 import type { ReadBodyReply } from './body.worker';
 
-/** Reading this much takes up to some tens of milliseconds. Anything longer is read on another thread. */
+/** Parsing a body of this size can take tens of milliseconds. Larger bodies are parsed on a worker thread. */
 export const longBodyBytes = 64 * 1024;
 
 const limitMs = 10_000;
 const threads = { size: 1, wallLimitMs: 20_000, maxWaiting: 64, maxHeapMb: 512 };
 
 /**
- * Reads long bodies on another thread, because an object with a hundred thousand members takes some tenths of a second.
- * The contents in it become `JsonText`: whoever needs the value of a long one works on a thread too.
+ * Parses large bodies on a worker thread, because an object with 100,000 fields takes hundreds of milliseconds.
+ * Contents are returned as `JsonText`; code that needs the value of a large one also runs on a worker thread.
  */
 export class LongBodies {
   readonly #pool = new WorkerPool<ReadBodyRequest, ReadBodyReply>({
@@ -23,11 +23,11 @@ export class LongBodies {
     ...threads,
   });
 
-  /** Rejects what `readBody` does, and `overloaded`. */
+  /** Rejects with the same problems as `readBody`, or with `overloaded`. */
   async read(request: ReadBodyRequest): Promise<unknown> {
     const reply = await this.#pool.run(request, [limitMs]).catch((error: unknown) => {
       if (error instanceof JobCutOff)
-        return reject('payload-too-large', `Reading the body was cut off: ${error.reason}.`);
+        return reject('payload-too-large', `Parsing the request body was aborted: ${error.reason}.`);
       throw refusalOfPool(error);
     });
     if (reply.kind === 'refused') throw new Rejected(reply.code, reply.detail);

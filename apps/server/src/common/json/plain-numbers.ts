@@ -5,15 +5,15 @@ import { ErrorList } from '../problems/input-errors';
 import { appendShortened } from './shortened-pointers';
 
 /**
- * Inside a member named `content`, numbers keep their text. Elsewhere they are for the API itself, such as
- * `expectedVersion`, where `3.0` means 3; a number that JavaScript would change is rejected.
+ * Numbers inside a `content` field keep their original text. Other numbers are API parameters such as
+ * `expectedVersion`, where `3.0` means 3; they are converted, or rejected if JavaScript cannot represent them exactly.
  */
 export function withPlainNumbers(body: JsonValue): JsonValue {
   const errors = new ErrorList();
   const plain = (value: JsonValue, pointer: string): JsonValue => {
     if (value instanceof KeptNumber) {
       if (!isExactNumber(value.text))
-        errors.add({ pointer, message: `${shorten(value.text)} is no number that is known here` });
+        errors.add({ pointer, message: `${shorten(value.text)} cannot be represented exactly` });
       return Number(value.text);
     }
     if (isJsonArray(value)) return value.map((item, index) => plain(item, appendShortened(pointer, index)));

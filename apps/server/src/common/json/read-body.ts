@@ -10,23 +10,23 @@ import { nestedBody } from './body-parts';
 
 const utf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: false });
 
-/** Applies to the top-level lists of a body. Most routes take far fewer. */
+/** Applies to a body's top-level arrays. Most routes accept far fewer items. */
 const maxListItems = 100_000;
 
-/** Reads the JSON of a body. Rejects `malformed-json`, `value-not-representable` and `payload-too-large`. */
+/** Parses a JSON body. Throws `malformed-json`, `value-not-representable` or `payload-too-large`. */
 export function readBody({ bytes, ...limits }: ReadBodyRequest): JsonValue {
   const body = parseReceived(decode(bytes), limits);
   requireShortLists(body);
   return withPlainNumbers(body);
 }
 
-/** Counts before anything looks at the items. */
+/** Checks array lengths before anything iterates over the items. */
 function requireShortLists(body: JsonValue, pointer = ''): void {
   if (!isJsonObject(body)) return;
   for (const [name, value] of Object.entries(body)) {
     if (pointer === '' && name === nestedBody) requireShortLists(value, `/${name}`);
     if (name === 'content' || !isJsonArray(value) || value.length <= maxListItems) continue;
-    const message = `has ${value.length} items, and no list in a request may have more than ${maxListItems}`;
+    const message = `has ${value.length} items, but the limit is ${maxListItems}`;
     throw new Rejected('payload-too-large', { errors: [{ pointer: appendShortened(pointer, name), message }] });
   }
 }

@@ -2,7 +2,7 @@ import type { JsonValue, ParseLimits } from '@config-guardian/values';
 import { MalformedJson, parseJson, UnrepresentableJson } from '@config-guardian/values';
 import { describeErrors, reject } from '../problems/rejected';
 
-/** `parseJson` for the text of a client. Rejects with `malformed-json` or `value-not-representable`. */
+/** `parseJson` for client input. Throws `malformed-json` or `value-not-representable`. */
 export function parseReceived(text: string, limits: ParseLimits): JsonValue {
   try {
     return parseJson(text, limits);

@@ -1,8 +1,8 @@
 import { appendToken, endOfString, longestPart, shorten } from '@config-guardian/values';
 
 /**
- * Same result as `shorten(appendToken(…))`, in constant time. A name can be as long as the document, so building the full
- * pointer of every value below it costs the product of both sizes.
+ * Same result as `shorten(appendToken(…))`, in constant time. A field name can be as long as the document, so building
+ * the full pointer of every value below it would take quadratic time.
  */
 export function appendShortened(pointer: string, token: string | number): string {
   const isCut = pointer.length >= longestPart - 1 && pointer.endsWith('…');
@@ -25,7 +25,7 @@ interface Container {
   token: string | number;
 }
 
-/** Finds values in a canonical text without parsing it, so that callers can stop or pause at any point. */
+/** Finds values in canonical JSON text without parsing it, so that callers can stop or pause at any point. */
 export function* findValues(text: string, isWanted: (at: number) => boolean): Generator<ValuePlace, void> {
   const open: Container[] = [];
   const currentPointer = (): string => {

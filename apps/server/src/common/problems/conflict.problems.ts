@@ -1,206 +1,228 @@
 import type { Problem } from './problem';
 
-/** Changes that the current state does not allow. */
+/** Requests that conflict with the current state. */
 export const conflictProblems = {
   'version-conflict': {
     status: 409,
-    title: 'Somebody else was faster',
+    title: 'Version conflict',
     explanation:
-      'The resource is no longer what the request expects (409 for expectedVersion, 412 for If-Match). "currentVersion" of a config or a schema, and with 412 the header ETag, is what it is now: read it, merge your change and try again.',
+      'The resource has changed since you read it (409 for expectedVersion, 412 for If-Match). For a config or ' +
+      'schema, "currentVersion" is the current version; a 412 also carries the current ETag. Read the resource ' +
+      'again, merge your change and retry.',
   },
   'import-differs': {
     status: 409,
-    title: 'The file differs from what is here',
+    title: 'Import conflicts with existing data',
     explanation:
-      'Nothing was imported. "errors" names what differs: import again with onConflict=skip to leave it as it is here, or with replace to overwrite it. Schemas belong to all projects and are never overwritten by an import: change them first, or the file.',
+      'Nothing was imported; "errors" lists the conflicts. Import again with onConflict=skip to keep the ' +
+      'existing values, or onConflict=replace to overwrite them. Schemas are shared by all projects, so an ' +
+      'import never overwrites them: update the schema or the file first.',
   },
   'email-taken': {
     status: 409,
-    title: 'The e-mail is taken',
-    explanation: 'Another user has this e-mail. E-mails are compared in lower case.',
+    title: 'Email address already in use',
+    explanation: 'Another user has this email address (compared case-insensitively). Use a different one.',
   },
   'key-taken': {
     status: 409,
-    title: 'The key is taken',
-    explanation: 'The project already has a config with this key. Update it instead.',
+    title: 'Config key already exists',
+    explanation: 'The project already has a config with this key. Update that config, or choose a different key.',
   },
   'name-taken': {
     status: 409,
-    title: 'The name is taken',
-    explanation: 'Another one has this name. Choose another name.',
+    title: 'Name already in use',
+    explanation: 'Another resource of this type has the same name. Choose a different name.',
   },
   'role-exists': {
     status: 409,
-    title: 'The user already has a role here',
-    explanation: 'A user holds one role in a project. Change it with PATCH.',
+    title: 'User is already a project member',
+    explanation: 'A user has one role per project. Use PATCH to change it.',
   },
   'schema-id-taken': {
     status: 409,
-    title: 'Another schema has this $id',
-    explanation: 'References between schemas are resolved by $id, so an $id can be stored once.',
+    title: 'Schema $id already in use',
+    explanation:
+      'References between schemas are resolved by $id, so each $id must be unique. Update the existing schema, or ' +
+      'use a different $id.',
   },
   'schema-in-use': {
     status: 409,
-    title: 'The schema is in use',
-    explanation: 'Configs use this schema or other schemas refer to it. Move them first.',
+    title: 'Schema in use',
+    explanation: 'Configs use this schema, or other schemas reference it. Switch them to another schema first.',
   },
   'schema-breaks-configs': {
     status: 409,
-    title: 'Configs would no longer be valid',
+    title: 'Schema change breaks existing configs',
     explanation:
-      'Some configs would break the new schema; "breaks" names them, and "hidden" counts others that it might break. POST .../impact shows the same without changing anything.',
+      'Some configs do not match the new schema. "breaks" lists them, and "hidden" counts others that may be ' +
+      'affected but that you cannot see. Fix the configs or relax the schema; POST .../impact previews the ' +
+      'result.',
   },
   'last-admin': {
     status: 409,
-    title: 'This is the last system administrator',
-    explanation: 'At least one system administrator must remain. Appoint another one first.',
+    title: 'Last system administrator',
+    explanation: 'At least one system administrator must remain. Make another user an administrator first.',
   },
   'last-voter': {
     status: 409,
-    title: 'The last voter must stay',
-    explanation: 'Without a voter the cluster could never decide anything again. Add or promote another node first.',
+    title: 'Last voter',
+    explanation: 'A cluster needs at least one voter to commit changes. Add or promote another node first.',
   },
   'node-id-used': {
     status: 409,
-    title: 'The node id was used before',
-    explanation:
-      'A node id belongs to one life of one disk. A node whose disk was emptied, or that was removed, joins again under a new NODE_ID.',
+    title: 'Node ID already used',
+    explanation: 'Node IDs cannot be reused. A node that was removed or lost its data must rejoin with a new NODE_ID.',
   },
   'quorum-at-risk': {
     status: 409,
-    title: 'Too few voters would be left that live',
+    title: 'Quorum at risk',
     explanation:
-      'Without this voter those that can be reached would be no majority, and nothing could be decided any more. Bring the dead ones back, or remove them first.',
+      'Without this voter, the reachable voters would not form a quorum and the cluster could not commit ' +
+      'changes. Restart or remove the unreachable nodes first.',
   },
   'node-not-joinable': {
     status: 409,
-    title: 'There is no such node to take in',
+    title: 'Node cannot join',
     explanation:
-      'At the address no empty node of this id waits to be taken in. Start it with an empty data directory, CLUSTER_JOIN and the CLUSTER_SECRET of the cluster; the detail says what was found.',
+      'No empty node with this ID is waiting to join at that address; the detail says what was found. Start the ' +
+      "node with an empty data directory, CLUSTER_JOIN and the cluster's CLUSTER_SECRET.",
   },
   'cluster-not-empty': {
     status: 409,
-    title: 'The cluster is not empty',
+    title: 'Cluster not empty',
     explanation:
-      'A backup is restored into a new cluster of one node in which there are no projects, schemas or configs, and no user but the first administrator. The detail says what there is.',
+      'A backup can only be restored into a new single-node cluster with no projects, schemas or configs, and no ' +
+      'users except the first administrator. The detail says what the cluster contains.',
   },
   'replicas-come-and-go': {
     status: 409,
-    title: 'The replicas of a shared database are no members',
+    title: 'Membership is automatic with a shared database',
     explanation:
-      'With CONSENSUS=database a replica belongs to the cluster as long as it runs: start one to add it, stop it to remove it. None has a vote.',
+      'With CONSENSUS=database, a replica belongs to the cluster while it is running and has no vote. Start a ' +
+      'replica to add it, and stop it to remove it.',
   },
   'membership-change-pending': {
     status: 409,
-    title: 'A membership change is under way',
-    explanation: 'One change of members at a time. Wait until the last one is committed.',
+    title: 'Membership change in progress',
+    explanation: 'Only one membership change can run at a time. Retry after the previous one has committed.',
   },
   'project-has-environments': {
     status: 409,
-    title: 'The project has environments',
+    title: 'Project has environments',
     explanation:
-      'The detail names them. Delete them first, or delete them with the project: `include=environments`. While the cluster is upgraded from a release that could not bring them back, only the first is possible.',
+      'The detail lists them. Delete them first, or pass `include=environments` to delete them with the project. ' +
+      'That option is unavailable during an upgrade from a release that cannot restore them.',
   },
   'request-changed': {
     status: 409,
-    title: 'The request was edited',
+    title: 'Change request was edited',
     explanation:
-      'An approval is for what you have read. "hash" names another content than the request has now: read it again, then decide.',
+      'The change request no longer matches the "hash" that you sent. An approval covers only the content you ' +
+      'reviewed, so review the change request again.',
   },
   'request-not-ready': {
     status: 409,
-    title: 'The request cannot be published now',
+    title: 'Change request cannot be published',
     explanation:
-      'The detail says what it waits for, or what stopped it. Its author can edit it; GET /v1/requests/{id} says more.',
+      'The detail says what is blocking it. Its author can edit it; see GET /v1/requests/{id} for its full status.',
   },
   'request-closed': {
     status: 409,
-    title: 'The request is closed',
-    explanation: 'It was published or withdrawn. Make a new one.',
+    title: 'Change request is closed',
+    explanation: 'The change request was already published or withdrawn. Open a new one.',
   },
   'too-many-requests': {
     status: 409,
-    title: 'Too many requests wait in the project',
-    explanation: 'Publish, reject or withdraw some of them first.',
+    title: 'Too many open change requests',
+    explanation: 'The project has reached its limit of open change requests. Publish, reject or withdraw some first.',
   },
   'too-many-edits': {
     status: 409,
-    title: 'The change request was edited too often',
-    explanation: 'Withdraw it and open a new one.',
+    title: 'Too many edits to the change request',
+    explanation: 'The change request has reached its edit limit. Withdraw it and open a new one.',
   },
   'too-many-emergencies': {
     status: 409,
-    title: 'Too many of your emergency changes are unacknowledged',
-    explanation: 'Ask another editor to acknowledge some of them, or to make this change.',
+    title: 'Too many unacknowledged emergency changes',
+    explanation: 'Ask another editor to acknowledge some of your emergency changes, or to make this change.',
   },
   'account-not-linked': {
     status: 409,
-    title: 'Somebody here has this address',
+    title: 'SSO account not linked',
     explanation:
-      'The address of the company account belongs to a user who has a password here. Type that password once: from then on the user signs in with the account.',
+      "A user with a password already has this SSO account's email address. Enter that password once to link the " +
+      'account; after that, sign in with SSO.',
   },
   'code-used': {
     status: 409,
-    title: 'The code was used before',
-    explanation: 'A code lets one program log in, once. Run `cg login` again for another one.',
+    title: 'Login code already used',
+    explanation: 'A login code works only once. Run `cg login` again to get a new one.',
   },
   'account-linked': {
     status: 409,
-    title: 'The account is linked already',
-    explanation: 'An account at the provider belongs to one user here. Sign in with it.',
+    title: 'SSO account already linked',
+    explanation: 'An account at the identity provider can be linked to only one user. Sign in with that account.',
   },
   'secret-in-use': {
     status: 409,
-    title: 'Configs refer to the secret',
-    explanation: 'The detail names them. Change them first; then the secret can be deleted.',
+    title: 'Secret in use',
+    explanation:
+      'The detail lists the configs that reference this secret. Remove the references, then delete the secret.',
   },
   'too-many-secrets': {
     status: 409,
-    title: 'There are too many secrets, or too many configs with the same one',
-    explanation: 'The detail says which limit is reached.',
+    title: 'Secret limit reached',
+    explanation:
+      'There are too many secrets, or too many configs reference the same secret. The detail says which limit was reached.',
   },
   'too-many-environments': {
     status: 409,
-    title: 'The project has too many environments',
-    explanation: 'Delete one that is not needed any more.',
+    title: 'Too many environments',
+    explanation: 'The project has reached its limit of environments. Delete one that you no longer need.',
   },
   'nested-environment': {
     status: 409,
-    title: 'An environment has no environments of its own',
-    explanation: 'There is one level. Make it in the project that "parentId" of the environment names.',
+    title: 'Environments cannot be nested',
+    explanation: 'Create the environment in the base project, which is this environment\'s "parentId".',
   },
   'not-an-environment': {
     status: 409,
-    title: 'The project is no environment',
+    title: 'Not an environment',
     explanation:
-      'Only an environment is promoted to, and only it has overrides. POST .../environments makes one; GET /v1/projects?include=environments lists them.',
+      'Promotions and overrides apply only to environments. Create one with POST .../environments, or list them ' +
+      'with GET /v1/projects?include=environments.',
   },
   'too-many-tokens': {
     status: 409,
-    title: 'The user has too many tokens',
-    explanation: 'Revoke one that no program uses any more; "lastUsedOn" tells which.',
+    title: 'Too many API tokens',
+    explanation: 'The user has reached the limit of API tokens. Revoke one that is no longer in use; see "lastUsedOn".',
   },
   'too-many-webhooks': {
     status: 409,
-    title: 'The project has too many webhooks',
-    explanation: 'Delete one that is not needed any more, or have one receiver pass on what it is told.',
+    title: 'Too many webhooks',
+    explanation:
+      'The project has reached its limit of webhooks. Delete one that you no longer need, or have one receiver ' +
+      'forward events to the others.',
   },
   'webhook-disabled': {
     status: 409,
-    title: 'The webhook is disabled',
+    title: 'Webhook disabled',
     explanation:
-      'It sends nothing. "disabledReason" of the webhook says why: enable it with PATCH, or rotate its secret when it was restored from a backup.',
+      'A disabled webhook sends no deliveries; its "disabledReason" says why. Enable it with PATCH or, if it was ' +
+      'restored from a backup, rotate its secret.',
   },
   'webhook-busy': {
     status: 409,
-    title: 'Too many deliveries wait',
+    title: 'Too many pending deliveries',
     explanation:
-      'The receiver has refused so many deliveries that no other may wait. Send one of them again to try it.',
+      "The webhook's queue is full because the receiver keeps failing. Redeliver one of the pending deliveries " +
+      'to test the receiver.',
   },
   'mirror-off': {
     status: 409,
-    title: 'This node keeps no mirror',
+    title: 'Redis mirror disabled',
     explanation:
-      'Configs are copied to Redis by nodes that have REDIS_URL and REDIS_MIRROR=true. Set both, or ask one that has.',
+      'Only nodes with REDIS_URL and REDIS_MIRROR=true mirror configs to Redis. Set both, or send the request to ' +
+      'a node that has them.',
   },
 } as const satisfies Record<string, Problem>;

@@ -1,7 +1,7 @@
 import { longestPart, shorten } from '@config-guardian/values';
 import type { InputError } from './rejected';
 
-/** The most errors in one response; the rest is only counted. */
+/** The maximum number of errors in a response. The rest are only counted. */
 export const mostErrors = 100;
 
 const parts = ['pointer', 'parameter', 'header', 'keyword', 'message', 'missing'] as const;
@@ -11,15 +11,15 @@ export function shortenError<E extends InputError>(error: E): E {
   return long.reduce((told, part) => ({ ...told, [part]: shorten(told[part] ?? '') }), error);
 }
 
-/** The last entry of a list whose input was not read to its end. */
+/** The last entry of a list when validation stopped early. */
 const notAllChecked: InputError = { message: 'validation stopped here; there may be more errors' };
 
-/** Number of errors that an entry stands for: a list that was limited before ends with "and 250 more". */
+/** The number of errors that an entry represents: a list that was already truncated ends with "and 250 more". */
 const countOf = ({ message }: InputError): number => Number(/^and (\d+) more$/.exec(message)?.[1] ?? 1);
 
 /**
- * Collects input errors in constant memory: it keeps the first hundred, shortened, and counts the rest. Use it wherever
- * the input decides how many errors there are.
+ * Collects input errors in constant memory: keeps the first hundred, shortened, and counts the rest. Use it wherever
+ * the input determines the number of errors.
  */
 export class ErrorList<E extends InputError = InputError> {
   readonly #kept: E[] = [];
@@ -53,7 +53,7 @@ export class ErrorList<E extends InputError = InputError> {
   }
 }
 
-/** Returns the first hundred errors, and one that says how many more there are. */
+/** Returns the first hundred errors, plus an entry that counts the rest. */
 export function limitErrors<E extends InputError>(errors: Iterable<E>): readonly (E | InputError)[] {
   const list = new ErrorList<E>();
   list.addAll(errors);

@@ -1,7 +1,7 @@
-/** A kind of failure, as RFC 9457 describes it to a client. */
+/** A problem type, as defined by RFC 9457. */
 export interface Problem {
   readonly status: number;
   readonly title: string;
-  /** Shown on the page of the problem: when it happens and what the caller can do. */
+  /** When the problem occurs and what to do about it. Shown on the problem's page. */
   readonly explanation: string;
 }

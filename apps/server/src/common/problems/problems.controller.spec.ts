@@ -9,7 +9,7 @@ import { ProblemsController } from './problems.controller';
 
 const browser = 'text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8';
 
-describe('the catalogue of problems', () => {
+describe('ProblemsController', () => {
   let app: NestExpressApplication;
 
   beforeAll(async () => {
@@ -39,29 +39,29 @@ describe('the catalogue of problems', () => {
     expect(headers['vary']).toContain('Accept');
   });
 
-  it('lists every problem as a page for a browser, with a link to each', async () => {
+  it('lists every problem as HTML for a browser, with a link to each', async () => {
     const { text } = await get('/problems', browser)
       .expect(200)
       .expect('Content-Type', /^text\/html/);
     for (const code of problemCodes) expect(text).toContain(`href="/problems/${code}"`);
   });
 
-  it('has a page for each, and JSON for who prefers it', async () => {
+  it('serves a problem as HTML by default and as JSON on request', async () => {
     const { text } = await get('/problems/config-not-found')
       .expect(200)
       .expect('Content-Type', /^text\/html/);
-    expect(text).toContain('<h1>There is no such config</h1>');
+    expect(text).toContain('<h1>Config not found</h1>');
     const { body } = await get('/problems/config-not-found', 'application/json').expect(200);
     expect(body).toMatchObject({ type: '/problems/config-not-found', status: 404 });
   });
 
-  it('writes the texts as text', async () => {
+  it('escapes HTML in explanations', async () => {
     const { text } = await get('/problems/unauthenticated', browser);
     expect(text).toContain('Bearer &lt;access token&gt;&quot;');
     expect(text).not.toContain('<access token>');
   });
 
-  it.each(['nothing', 'constructor', '__proto__'])('has no problem %s', async (code) => {
+  it.each(['nothing', 'constructor', '__proto__'])('returns 404 for the unknown code %s', async (code) => {
     const { body } = await get(`/problems/${code}`)
       .expect(404)
       .expect('Content-Type', /^application\/problem\+json/);

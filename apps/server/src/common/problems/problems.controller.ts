@@ -17,10 +17,10 @@ export class ProblemTypeDto {
   @ApiProperty({ type: 'integer', example: 404 })
   readonly status: number;
 
-  @ApiProperty({ example: 'There is no such config' })
+  @ApiProperty({ example: 'Config not found' })
   readonly title: string;
 
-  @ApiProperty({ description: 'When it happens and what to do.' })
+  @ApiProperty({ description: 'When the problem occurs and what to do about it.' })
   readonly explanation: string;
 }
 
@@ -39,7 +39,7 @@ const Represented = (type: typeof ProblemTypeDto | typeof ProblemCatalogueDto) =
     },
   });
 
-/** Where the `type` of every problem document leads: a page for people, JSON for programs. */
+/** Serves the URLs in the `type` field of problem documents, as HTML or JSON. */
 @ApiTags('Operations')
 @ApiExtraModels(ProblemTypeDto, ProblemCatalogueDto)
 @Public()
@@ -48,8 +48,8 @@ export class ProblemsController {
   @Get()
   @ApiOperation({
     operationId: 'listProblems',
-    summary: 'All problems',
-    description: 'JSON, or a page for browsers, by the Accept header.',
+    summary: 'List problem types',
+    description: 'Returns JSON, or HTML if the Accept header prefers it.',
   })
   @Represented(ProblemCatalogueDto)
   @Problems('internal-error', 'rate-limited')
@@ -62,8 +62,8 @@ export class ProblemsController {
   @Get(':code')
   @ApiOperation({
     operationId: 'getProblem',
-    summary: 'One problem',
-    description: 'A page for people, or JSON where the Accept header prefers it.',
+    summary: 'Get a problem type',
+    description: 'Returns HTML, or JSON if the Accept header prefers it.',
   })
   @Represented(ProblemTypeDto)
   @Problems('problem-not-found', 'internal-error', 'rate-limited')

@@ -5,8 +5,8 @@ import { serverProblems } from './server.problems';
 import { unacceptableProblems } from './unacceptable.problems';
 
 /**
- * Every problem this service answers with: its HTTP status, a title and what to do about it. The catalogue is served
- * at /problems/<code>, feeds the OpenAPI document, and is the closed set of codes a `Rejected` may carry.
+ * Every problem that the API can return, with its HTTP status, title and explanation. The catalogue is served at
+ * /problems/<code>, feeds the OpenAPI document, and defines the codes that a `Rejected` may carry.
  */
 const catalogue = { ...requestProblems, ...conflictProblems, ...unacceptableProblems, ...serverProblems };
 

@@ -2,7 +2,7 @@ import type { ProblemCode } from './problems';
 import { problemCodes, problems } from './problems';
 
 export interface ProblemType {
-  /** URI reference of the page; the `type` of the problem documents. */
+  /** The URI reference of the problem's page, used as `type` in problem documents. */
   readonly type: string;
   readonly code: ProblemCode;
   readonly status: number;
@@ -42,6 +42,6 @@ export function cataloguePage(): string {
   });
   return page(
     'Problems',
-    `<h1>Problems</h1>\n<p>What this API answers when it does not do what was asked.</p>\n<dl>\n${entries.join('\n')}\n</dl>`,
+    `<h1>Problems</h1>\n<p>The errors that this API can return.</p>\n<dl>\n${entries.join('\n')}\n</dl>`,
   );
 }

@@ -1,23 +1,23 @@
 import type { ProblemCode } from './problems';
 
-/** One wrong place in the input: a JSON pointer into the body, or the name of a query parameter, header or path part. */
+/** One validation error, located by a JSON Pointer into the body or by the name of a parameter or header. */
 export interface InputError {
   readonly pointer?: string;
   readonly parameter?: string;
   readonly header?: string;
   readonly keyword?: string;
   readonly message: string;
-  /** The name of the member that the value at `pointer` lacks by its schema, or of a secret that it refers to. */
+  /** The name of the required field that is missing at `pointer`, or of the missing secret that it references. */
   readonly missing?: string;
-  /** The types that the schema accepts here, if the value has another one. */
+  /** The types that the schema accepts here, if the value has the wrong type. */
   readonly types?: readonly string[];
-  /** The pattern of the schema that the value does not match, unless it is long. */
+  /** The schema pattern that the value does not match. Omitted if it is long. */
   readonly pattern?: string;
-  /** The current version of a config for which a changeset expects another one. */
+  /** The config's current version, if a changeset expected a different one. */
   readonly currentVersion?: number;
 }
 
-/** The first error as a sentence. */
+/** Formats the first error as a sentence. */
 export function describeErrors(errors: readonly InputError[] | undefined): string | undefined {
   const first = errors?.[0];
   if (!first) return undefined;
@@ -32,21 +32,21 @@ export interface RejectionDetail {
   readonly currentVersion?: number;
   /** `version-conflict` is 412 when the failed precondition was a header. */
   readonly failedPrecondition?: 'if-match';
-  /** With a failed precondition: the ETag of the resource as it is now. */
+  /** The resource's current ETag, for a failed precondition. */
   readonly etag?: string;
   readonly retryAfterSeconds?: number;
   readonly breaks?: readonly unknown[];
-  /** How many more configs a new schema might break, of which the caller may not know more. */
+  /** The number of other configs that a new schema may break, but that the caller is not allowed to see. */
   readonly hidden?: number;
-  /** Ids of the changesets that were written before a series of them stopped. */
+  /** The IDs of the changesets that were applied before a series of them failed. */
   readonly changesets?: readonly string[];
   readonly allow?: readonly string[];
 }
 
-/** `schema-changed` never reaches a caller: the service checks again and proposes again. */
+/** `schema-changed` never reaches a caller: the service revalidates and proposes the command again. */
 export type RejectionCode = ProblemCode | 'schema-changed';
 
-/** An expected outcome that is not success. Its HTTP form is made in one place, the problem-details filter. */
+/** An expected failure. `ProblemDetailsFilter` turns it into an HTTP response. */
 export class Rejected extends Error {
   constructor(
     readonly code: RejectionCode,

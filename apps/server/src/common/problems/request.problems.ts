@@ -1,179 +1,193 @@
 import type { Problem } from './problem';
 
-/** Errors of the request itself, of its credentials and of its path. */
+/** Problems with the request itself, its credentials or its path. */
 export const requestProblems = {
   'malformed-json': {
     status: 400,
-    title: 'The body is not JSON',
+    title: 'Malformed JSON',
     explanation:
-      'The request body could not be parsed as JSON (RFC 8259). The detail names the position. Send UTF-8 JSON with the header Content-Type: application/json.',
+      'The request body could not be parsed as JSON (RFC 8259); the detail gives the position. Send UTF-8 JSON ' +
+      'with the header Content-Type: application/json.',
   },
   'malformed-file': {
     status: 400,
-    title: 'The file cannot be read',
+    title: 'Malformed file',
     explanation:
-      'What should be a file of configs is neither JSON nor YAML, or is no UTF-8 or UTF-16. The detail names the cause and the line.',
+      'The config file is not valid JSON or YAML, or is not encoded in UTF-8 or UTF-16. The detail gives the ' +
+      'cause and the line.',
   },
   'malformed-request': {
     status: 400,
-    title: 'The request is not HTTP',
+    title: 'Malformed HTTP request',
     explanation:
-      'What came over the connection could not be read as an HTTP/1.1 request (RFC 9112), so it reached no route. The detail says what is wrong. The connection is closed, because nobody can tell where the next request would begin.',
+      'The request is not valid HTTP/1.1 (RFC 9112); the detail says why. The server closes the connection, ' +
+      'because it cannot tell where the next request would start.',
   },
   'validation-failed': {
     status: 400,
-    title: 'The request is not valid',
+    title: 'Validation failed',
     explanation:
-      'A field of the body, the query, a header or the path is missing, unknown or wrong. Each entry of "errors" names its place and what is accepted.',
+      'A body field, query parameter, header or path parameter is missing, unknown or invalid. Each entry in ' +
+      '"errors" gives the location and what is expected.',
   },
   unauthenticated: {
     status: 401,
-    title: 'Authentication is needed',
+    title: 'Authentication required',
     explanation:
-      'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. A token of a deleted user is no longer one.',
+      'Send "Authorization: Bearer <access token>" with a token from POST /v1/auth/login. Tokens of deleted ' +
+      'users are not accepted.',
   },
   'invalid-credentials': {
     status: 401,
-    title: 'E-mail or password is wrong',
-    explanation: 'No user has this e-mail and password. The answer does not tell which of the two is wrong.',
+    title: 'Invalid email or password',
+    explanation: 'No user has this combination of email address and password. Check both and try again.',
   },
   'token-expired': {
     status: 401,
-    title: 'The token has expired',
+    title: 'Token expired',
     explanation:
-      'Access tokens are short-lived. Exchange the refresh token at POST /v1/auth/refresh for a new pair, or log in again. For a token for programs, its user makes another one.',
+      'Access tokens are short-lived: exchange the refresh token at POST /v1/auth/refresh, or log in again. If ' +
+      'an API token has expired, create a new one.',
   },
   'token-reused': {
     status: 401,
-    title: 'The refresh token was used twice',
+    title: 'Refresh token reused',
     explanation:
-      'A refresh token works once. Seeing one again means that it may have been stolen, so the whole family is revoked: log in again.',
+      'A refresh token works only once. Reuse may mean that it was stolen, so the session has been revoked. Log in again.',
   },
   'invalid-api-key': {
     status: 401,
-    title: 'The API key is not valid',
+    title: 'Invalid API key',
     explanation:
-      'The key belongs to no project, was replaced, or its grace period is over. A project administrator can make a new one.',
+      'The API key is unknown, or was rotated and its grace period has ended. A project admin can create a new one.',
   },
   'login-not-granted': {
     status: 403,
-    title: 'Nobody has allowed this login yet',
+    title: 'Login not approved yet',
     explanation:
-      'The address that `cg login` shows has to be opened by somebody who is logged in there. An answer is good for five minutes, and once.',
+      'Open the URL that `cg login` shows, sign in and approve the login. An approval is valid for five minutes ' +
+      'and can be used once.',
   },
   'sign-in-refused': {
     status: 403,
-    title: 'Signing in was refused',
+    title: 'SSO sign-in rejected',
     explanation:
-      'What the provider sent back does not fit this attempt, or the account may not be used here. The detail says what is wrong. Begin anew in the console.',
+      "The identity provider's response does not match this sign-in attempt, or the account is not allowed to " +
+      'sign in; the detail says which. Start again from the console.',
   },
   'approval-required': {
     status: 403,
-    title: 'Somebody else has to approve this',
+    title: 'Approval required',
     explanation:
-      'The project is protected. Leave the change as a request (POST /v1/requests); it can be published when enough people have approved it. What was changed last can be undone without approval for a while.',
+      'The project is protected. Open a change request (POST /v1/requests) and publish it once it has enough ' +
+      'approvals. For a limited time, the most recent change can be undone without approval.',
   },
   forbidden: {
     status: 403,
-    title: 'Not allowed',
-    explanation: 'You are known, but your role does not allow this. The detail names the role that is needed.',
+    title: 'Permission denied',
+    explanation: 'Your role does not allow this operation. The detail names the required role.',
   },
   'https-required': {
     status: 403,
-    title: 'HTTPS is required',
+    title: 'HTTPS required',
     explanation:
-      'The request came over plain HTTP, and this node takes none. Ask again over https, with another credential: the one that was sent has been readable on the way.',
+      'This node does not accept plain HTTP. Retry over HTTPS, and replace the credential: it was sent unencrypted.',
   },
   'client-certificate-required': {
     status: 403,
-    title: 'A certificate is required',
+    title: 'Client certificate required',
     explanation:
-      'The node asks everybody who logs in or uses the admin API for a client certificate of an authority that it trusts. None was shown, or one of another authority, one that has expired, or one that names another user.',
+      'Logging in and using the admin API require a client certificate from a CA that this node trusts. The ' +
+      'certificate was missing, expired, issued by another CA, or issued to a different user.',
   },
   'route-not-found': {
     status: 404,
-    title: 'There is no such route',
-    explanation: 'No resource lives at this path. The whole API is described at /docs.',
+    title: 'Route not found',
+    explanation: 'No route matches this path. See /docs for the API reference.',
   },
   'user-not-found': {
     status: 404,
-    title: 'There is no such user',
-    explanation: 'No user has this id, or you may not see it.',
+    title: 'User not found',
+    explanation: 'No user has this ID, or you are not allowed to see the user.',
   },
   'request-not-found': {
     status: 404,
-    title: 'There is no such request',
-    explanation: 'No request has this id, or you see none of the projects that it would change.',
+    title: 'Change request not found',
+    explanation: 'No change request has this ID, or you have no access to any project that it changes.',
   },
   'project-not-found': {
     status: 404,
-    title: 'There is no such project',
-    explanation: 'No project has this id, or you hold no role in it.',
+    title: 'Project not found',
+    explanation: 'No project has this ID, or you are not a member of it.',
   },
   'token-not-found': {
     status: 404,
-    title: 'There is no such token',
-    explanation: 'The user has no token with this id: it was revoked, or expired more than 30 days ago.',
+    title: 'API token not found',
+    explanation:
+      'The user has no API token with this ID. It may have been revoked, or have expired more than 30 days ago.',
   },
   'role-not-found': {
     status: 404,
-    title: 'There is no such role',
-    explanation: 'This user holds no role in this project.',
+    title: 'Role not found',
+    explanation: 'The user is not a member of this project.',
   },
-  'schema-not-found': { status: 404, title: 'There is no such schema', explanation: 'No schema has this id.' },
+  'schema-not-found': { status: 404, title: 'Schema not found', explanation: 'No schema has this ID.' },
   'schema-version-not-found': {
     status: 404,
-    title: 'There is no such schema version',
-    explanation: 'The schema exists, but not in this version.',
+    title: 'Schema version not found',
+    explanation: 'The schema exists, but has no such version.',
   },
   'config-not-found': {
     status: 404,
-    title: 'There is no such config',
-    explanation: 'The project has no config with this key. Its revisions, if it ever had any, are still readable.',
+    title: 'Config not found',
+    explanation:
+      'The project has no config with this key. If the config was deleted, its revisions are still readable.',
   },
   'secret-not-found': {
     status: 404,
-    title: 'There is no such secret',
-    explanation: 'The project has no secret with this name. Each environment has secrets of its own.',
+    title: 'Secret not found',
+    explanation: 'The project has no secret with this name. Each environment has its own secrets.',
   },
   'changeset-not-found': {
     status: 404,
-    title: 'There is no such changeset',
-    explanation: 'No changeset has this id, or it touched no project that you can see.',
+    title: 'Changeset not found',
+    explanation: 'No changeset has this ID, or you have no access to any project that it changed.',
   },
   'revision-not-found': {
     status: 404,
-    title: 'There is no such revision',
-    explanation: 'The config never had this version, or the version is a deletion and has no content.',
+    title: 'Revision not found',
+    explanation: 'The config has no such version, or that version is a deletion and has no content.',
   },
   'webhook-not-found': {
     status: 404,
-    title: 'There is no such webhook',
-    explanation: 'The project has no webhook with this id.',
+    title: 'Webhook not found',
+    explanation: 'The project has no webhook with this ID.',
   },
   'delivery-not-found': {
     status: 404,
-    title: 'There is no such delivery',
-    explanation: 'The webhook has no delivery with this id, or so many came after it that it was forgotten.',
+    title: 'Delivery not found',
+    explanation: 'The webhook has no delivery with this ID. Only recent deliveries are kept.',
   },
   'member-not-found': {
     status: 404,
-    title: 'There is no such member',
-    explanation: 'The cluster has no member of this id, or it was removed, or it cannot be what was asked of it.',
+    title: 'Node not found',
+    explanation:
+      'The cluster has no node with this ID, the node was removed, or it is not eligible for this operation.',
   },
   'problem-not-found': {
     status: 404,
-    title: 'There is no such problem',
-    explanation: 'The catalogue has no problem with this code. All of them are listed at /problems.',
+    title: 'Problem type not found',
+    explanation: 'No problem type has this code. See /problems for the full list.',
   },
   'method-not-allowed': {
     status: 405,
-    title: 'The method is not allowed here',
-    explanation: 'The path exists, but not with this method. The Allow header lists those that do.',
+    title: 'Method not allowed',
+    explanation: 'The path does not support this method. The Allow header lists the supported methods.',
   },
   'request-timeout': {
     status: 408,
-    title: 'The request did not come in time',
-    explanation: 'The server waited for the rest of the headers or of the body and gave up. Nothing was done.',
+    title: 'Request timeout',
+    explanation:
+      'The server timed out waiting for the rest of the headers or body. The request was not processed, so it is safe to retry.',
   },
 } as const satisfies Record<string, Problem>;

@@ -1,69 +1,75 @@
 import type { Problem } from './problem';
 
-/** Temporary failures of the node, which concern every caller. */
+/** Server-side failures, which do not depend on the caller. */
 export const serverProblems = {
   'internal-error': {
     status: 500,
-    title: 'Something went wrong here',
-    explanation:
-      'The server met a case that it was not written for. Nothing of the inside is shown; the request id finds the details in the log.',
+    title: 'Internal server error',
+    explanation: 'The server hit an unexpected error. Search its log for the request ID to find the details.',
   },
   'no-leader': {
     status: 503,
-    title: 'There is no leader',
+    title: 'No leader',
     explanation:
-      'The cluster is electing a leader or has lost its majority. Nothing was written. Try again after Retry-After.',
+      'The cluster is electing a leader or has lost its quorum. Nothing was written. Retry after the delay in Retry-After.',
   },
   'not-ready': {
     status: 503,
-    title: 'The node is not ready',
+    title: 'Node not ready',
     explanation:
-      'The node is starting, stopping, or its database is away and this request needs it. Nothing was written.',
+      'The node is starting or shutting down, or this request needs its database, which is unavailable. Nothing ' +
+      'was written. Retry, or use another node.',
   },
   'provider-away': {
     status: 503,
-    title: 'The provider of accounts does not answer',
+    title: 'Identity provider unavailable',
     explanation:
-      'Nobody can sign in with the company account now. Whoever is signed in stays so, and administrators can use their passwords.',
+      'SSO sign-in is unavailable until the identity provider responds again. Existing sessions stay valid, and ' +
+      'administrators can sign in with their passwords.',
   },
   'secrets-key-missing': {
     status: 503,
-    title: 'This node has no key for the secret',
+    title: 'Encryption key missing',
     explanation:
-      'Secrets are encrypted with the keys of SECRETS_KEYS, which all nodes need. The detail names what is missing on this one.',
+      'Secrets are encrypted with the keys in SECRETS_KEYS, which must be set on every node. The detail says ' +
+      'what this node is missing.',
   },
   'cluster-upgrading': {
     status: 503,
-    title: 'The cluster is being upgraded',
+    title: 'Cluster upgrade in progress',
     explanation:
-      'Not every member of the cluster runs a release that knows this request. Nothing was written. It works when the upgrade is finished.',
+      'Some nodes run a release that does not support this request. Nothing was written. Retry when all nodes ' +
+      'have been upgraded.',
   },
   overloaded: {
     status: 503,
-    title: 'The node is overloaded',
+    title: 'Node overloaded',
     explanation:
-      'A queue is full, or the machine is too busy to check the content in time, or what a change was checked with never came to rest. Nothing was written. Try again after Retry-After.',
+      'A queue is full, the machine is too busy to validate the content in time, or the data needed to validate ' +
+      'the change kept changing. Nothing was written. Retry after the delay in Retry-After.',
   },
   'too-stale': {
     status: 503,
-    title: 'The state is older than you allow',
-    explanation: 'This node cannot prove that its state is younger than maxStaleness. Try again, or ask another node.',
+    title: 'State too stale',
+    explanation: 'This node cannot confirm that its state is within maxStaleness. Retry, or use another node.',
   },
   'index-not-reached': {
     status: 503,
-    title: 'The index is not reached yet',
+    title: 'Log index not reached',
     explanation:
-      'This node has not applied minIndex or waitIndex in time: try again, or ask another node. Or another cluster gave the index, which `detail` says: read without it.',
+      'This node did not reach minIndex or waitIndex in time. Retry, or use another node. If `detail` says that ' +
+      'the index came from a different cluster, read without it.',
   },
   timeout: {
     status: 503,
-    title: 'It took too long',
-    explanation: 'The read did not end within REQUEST_TIMEOUT. Nothing was written.',
+    title: 'Operation timed out',
+    explanation: 'The request did not finish within REQUEST_TIMEOUT. Nothing was written, so it is safe to retry.',
   },
   'outcome-unknown': {
     status: 504,
-    title: 'The outcome is unknown',
+    title: 'Outcome unknown',
     explanation:
-      'The change was proposed but not confirmed in time; it may still happen. Repeat the request with the same Idempotency-Key to learn the outcome.',
+      'The change was proposed but not confirmed in time, and may still be applied. Repeat the request with the ' +
+      'same Idempotency-Key to get the outcome.',
   },
 } as const satisfies Record<string, Problem>;

@@ -1,72 +1,83 @@
 import type { Problem } from './problem';
 
-/** Requests that are too large or too frequent, or whose content is refused. */
+/** Requests that are too large or too frequent, or whose content cannot be processed. */
 export const unacceptableProblems = {
   'payload-too-large': {
     status: 413,
-    title: 'The body is too large',
+    title: 'Request body too large',
     explanation:
-      'The detail names the limit. Operators set it with MAX_REQUEST_BYTES, MAX_CONTENT_BYTES and MAX_SCHEMA_BYTES.',
+      'The detail gives the limit. Operators can change the limits with MAX_REQUEST_BYTES, MAX_CONTENT_BYTES and ' +
+      'MAX_SCHEMA_BYTES.',
   },
   'unsupported-media-type': {
     status: 415,
-    title: 'The media type is not supported',
-    explanation: 'Bodies are JSON: send Content-Type: application/json, in UTF-8 and not compressed in an unknown way.',
+    title: 'Unsupported media type',
+    explanation:
+      'Send the body as UTF-8 JSON with Content-Type: application/json, either uncompressed or with a supported ' +
+      'Content-Encoding.',
   },
   'content-invalid': {
     status: 422,
-    title: 'The content breaks its schema',
+    title: 'Content does not match its schema',
     explanation:
-      'Each entry of "errors" names a place in the content, the keyword that it breaks and what was expected.',
+      'Each entry in "errors" gives a location in the content, the schema keyword that failed and what was expected.',
   },
   'schema-invalid': {
     status: 422,
-    title: 'The schema is not valid',
+    title: 'Invalid schema',
     explanation:
-      'The content is no JSON Schema of a supported draft (draft-04, -06, -07, 2019-09, 2020-12), cannot be compiled within the limits, or refers to a schema that is not stored.',
+      'The content is not a JSON Schema of a supported draft (draft-04, -06, -07, 2019-09, 2020-12), cannot be ' +
+      'compiled within the limits, or references a schema that is not stored.',
   },
   'validation-cut-off': {
     status: 422,
-    title: 'Checking took too long',
+    title: 'Validation limit exceeded',
     explanation:
-      'Checking this content against its schema needs more computing (a second, and five to compile the schema) or memory than it may, so nothing was changed. Usually a regular expression in the schema needs exponential time. A machine that is busy with others is no reason: that is 503 overloaded.',
+      'Validating this content exceeded the limit on memory or CPU time (one second, or five to compile the ' +
+      'schema). Nothing was changed. The usual cause is a regular expression in the schema that takes ' +
+      'exponential time. A busy machine returns 503 overloaded instead.',
   },
   'webhook-address-refused': {
     status: 422,
-    title: 'The address may not be called',
+    title: 'Webhook address not allowed',
     explanation:
-      'Webhooks go over https to public addresses. The host has no address, or one of a private, local or reserved range. Operators allow others with WEBHOOK_ALLOWED_HOSTS.',
+      'Webhooks must use HTTPS and a public address. The host does not resolve, or resolves to a private, local ' +
+      'or reserved address. Operators can allow such hosts with WEBHOOK_ALLOWED_HOSTS.',
   },
   'backup-invalid': {
     status: 422,
-    title: 'The backup is not whole',
+    title: 'Invalid backup',
     explanation:
-      'What was sent is no backup of this service, or it was cut off or changed, or it needs a newer release. The detail says what is wrong with it. Nothing was touched.',
+      'The upload is not a Config Guardian backup, is truncated or modified, or requires a newer release; the ' +
+      'detail says which. Nothing was changed.',
   },
   'value-not-representable': {
     status: 422,
-    title: 'A value would change silently',
+    title: 'Value not representable',
     explanation:
-      'The JSON holds something that JSON readers understand differently: a member named twice, a lone surrogate, a NUL in a name, or too many levels. Contents of configs and schemas keep each number as it is written; everywhere else a number that loses precision is refused too. Each entry of "errors" names the place.',
+      'The JSON contains something that parsers handle inconsistently: a duplicate field, a lone surrogate, a ' +
+      'NUL in a field name, or excessive nesting. Numbers in configs and schemas are kept exactly as written; ' +
+      'elsewhere, a number that would lose precision is also rejected. Each entry in "errors" gives the location.',
   },
   'idempotency-mismatch': {
     status: 422,
-    title: 'The Idempotency-Key was used for another request',
-    explanation: 'A key names one request. Use a new key for a new request.',
+    title: 'Idempotency-Key reused',
+    explanation: 'This Idempotency-Key was already used for a different request. Use a new key for each new request.',
   },
   'version-required': {
     status: 428,
-    title: 'A precondition is required',
-    explanation: 'Say which version you change: expectedVersion, or If-Match with the ETag that you read.',
+    title: 'Precondition required',
+    explanation:
+      'Specify the version that you are changing: send expectedVersion, or If-Match with the ETag that you read.',
   },
   'rate-limited': {
     status: 429,
     title: 'Too many requests',
-    explanation: 'Wait for the number of seconds in Retry-After.',
+    explanation: 'You have exceeded a rate limit. Retry after the number of seconds in Retry-After.',
   },
   'headers-too-large': {
     status: 431,
-    title: 'The headers are too large',
-    explanation: 'The request line and the headers together may have 16 KiB. The connection is closed.',
+    title: 'Request headers too large',
+    explanation: 'The request line and headers together must not exceed 16 KiB. The server closes the connection.',
   },
 } as const satisfies Record<string, Problem>;

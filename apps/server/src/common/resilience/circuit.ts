@@ -18,17 +18,17 @@ import {
 } from 'cockatiel';
 
 export interface CircuitOptions {
-  /** The called service and the purpose, both labels of metrics. */
+  /** The target service and the purpose of the calls. Both are metric labels. */
   readonly to: string;
   readonly use: string;
-  /** The time limit of one attempt. */
+  /** The timeout per attempt. */
   readonly timeoutMs: number;
   readonly attempts: number;
-  /** This many failed attempts in a row open the circuit. */
+  /** The number of consecutive failed attempts that opens the circuit. */
   readonly failures: number;
-  /** The first and the longest pause of an open circuit; those between grow, with jitter. */
-  readonly restMs: readonly [first: number, longest: number];
-  /** The limits of concurrent and of waiting calls. */
+  /** The initial and maximum time that the circuit stays open. It grows exponentially, with jitter. */
+  readonly restMs: readonly [initial: number, max: number];
+  /** The maximum numbers of concurrent and queued calls. */
   readonly atOnce: number;
   readonly waiting: number;
 }
@@ -42,8 +42,7 @@ const nobodyCancels = new AbortController().signal;
 setMaxListeners(0, nobodyCancels);
 
 /**
- * Protects calls to an external service: each is limited in time and retried with growing pauses, and skipped while such
- * calls fail or too many are running.
+ * Guards calls to an external service with a timeout, retries with backoff, a circuit breaker and a concurrency limit.
  */
 export class Circuit {
   readonly counts: Record<CallOutcome, number> = { ok: 0, failed: 0, 'timed-out': 0, refused: 0 };
@@ -83,7 +82,7 @@ export class Circuit {
     this.#listeners.push(listener);
   }
 
-  /** Rejects with the error of the last attempt, or with the reason why there was none. */
+  /** Rejects with the last attempt's error, or with the reason why no attempt was made. */
   async run<Result>(call: () => Promise<Result>): Promise<Result> {
     try {
       const result = await this.#policy.execute(call, nobodyCancels);
@@ -100,6 +99,6 @@ const isRefusal = (error: unknown): boolean => isBrokenCircuitError(error) || is
 
 function outcomeOf(error: unknown): CallOutcome {
   if (isRefusal(error)) return 'refused';
-  // The library's `isTaskCancelledError` (3.2.1) checks the mark of another error.
+  // `isTaskCancelledError` in version 3.2.1 of the library checks the marker of the wrong error type.
   return error instanceof TaskCancelledError ? 'timed-out' : 'failed';
 }

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { CircuitOptions } from './circuit';
 import { Circuit } from './circuit';
 
-/** All circuits of the node, for metrics and logs. */
+/** The registry of the node's circuits, for metrics and logs. */
 @Injectable()
 export class Circuits {
   readonly #circuits: Circuit[] = [];

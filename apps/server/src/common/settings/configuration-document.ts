@@ -3,28 +3,31 @@ import type { Setting } from './setting';
 
 const introduction = `# Configuration
 
-<!-- Generated from the table of variables in the code by \`npm run docs:configuration\`; a test fails when it drifts. -->
+<!-- Generated from the code by \`npm run docs:configuration\`. A test fails if this file is out of date. -->
 
-A node is configured by its environment alone. Every variable has a default or may be left out.
-[.env.example](../../.env.example) lists all of them for copying.
+A node is configured entirely with environment variables. Every variable is optional.
+[.env.example](../../.env.example) lists them all in a form that you can copy.
 
-- Each can also be given as \`NAME_FILE\`, the path of a file that holds the value (for secrets that an orchestrator mounts).
-  Giving both is refused. An empty variable counts as left out.
-- A wrong value refuses the start with one line that names the variable, what it got (never a secret) and what it takes. Only
-  those of OpenTelemetry (\`OTEL_*\`) are ignored instead, with a warning in the log.
-- Durations are written as \`500ms\`, \`10s\`, \`15m\`, \`12h\` or \`30d\`, sizes in bytes or as \`512KiB\` or \`1MiB\`. Certificates
-  and keys are in PEM, or the path of a file that holds them.
+- To read a value from a file, such as a mounted secret, set \`NAME_FILE\` to its path instead of setting \`NAME\`.
+  Setting both is an error. An empty variable counts as unset.
+- An invalid value stops startup with one line that shows the variable, its value (unless it is secret) and what is expected.
+  Invalid OpenTelemetry variables (\`OTEL_*\`) are ignored instead, with a warning in the log.
+- Write durations as \`500ms\`, \`10s\`, \`15m\`, \`12h\` or \`30d\`, and sizes in bytes or as \`512KiB\` or \`1MiB\`. Certificates
+  and keys are in PEM format, either inline or as a file path.
 `;
 
 type Name = keyof typeof settings;
 
 const sections: Readonly<Record<string, readonly Name[]>> = {
-  'The node': ['port', 'host', 'dataDir', 'nodeId', 'consensus', 'logLevel', 'readWorkers'],
+  Node: ['port', 'host', 'dataDir', 'nodeId', 'consensus', 'logLevel', 'readWorkers'],
   PostgreSQL: [
-    ...(['databaseUrl', 'postgresDir', 'databasePoolMax'] as const),
-    ...(['databaseConnectTimeoutMs', 'databaseStatementTimeoutMs'] as const),
+    'databaseUrl',
+    'postgresDir',
+    'databasePoolMax',
+    'databaseConnectTimeoutMs',
+    'databaseStatementTimeoutMs',
   ],
-  'Logging in': [
+  Authentication: [
     'adminEmail',
     'adminPassword',
     'passwordPeppers',
@@ -35,9 +38,17 @@ const sections: Readonly<Record<string, readonly Name[]>> = {
     'securityNoticesUrl',
   ],
   'Single sign-on (OIDC)': [
-    ...(['oidcIssuer', 'oidcClientId', 'oidcClientSecret', 'oidcName', 'oidcScopes', 'oidcGroupsClaim'] as const),
-    ...(['oidcRequire', 'oidcAdminGroup', 'passwordLogin', 'secretsKeys'] as const),
+    'oidcIssuer',
+    'oidcClientId',
+    'oidcClientSecret',
+    'oidcName',
+    'oidcScopes',
+    'oidcGroupsClaim',
+    'oidcRequire',
+    'oidcAdminGroup',
+    'passwordLogin',
   ],
+  Secrets: ['secretsKeys'],
   Limits: [
     'maxContentBytes',
     'maxSchemaBytes',
@@ -52,7 +63,7 @@ const sections: Readonly<Record<string, readonly Name[]>> = {
     'rateLimitRead',
     'rateLimitAddress',
   ],
-  'The cluster': [
+  Cluster: [
     'clusterPeers',
     'clusterJoin',
     'clusterRole',
@@ -88,7 +99,7 @@ const sections: Readonly<Record<string, readonly Name[]>> = {
   ],
 };
 
-/** The reference of all variables as Markdown. */
+/** Renders the configuration reference as Markdown. */
 export function configurationDocument(): string {
   const shown = Object.entries(sections).map(([title, names]) => section(title, names));
   return [introduction, ...shown].join('\n');
@@ -96,17 +107,17 @@ export function configurationDocument(): string {
 
 function section(title: string, names: readonly Name[]): string {
   const rows = names.map((name): readonly string[] => {
-    const { name: variable, fallback, takes, meaning }: Setting<unknown> = settings[name];
-    return [`\`${variable}\``, fallback === null ? '' : `\`${fallback}\``, briefly(takes), meaning].map(escapeBars);
+    const { name: variable, fallback, expected, meaning }: Setting<unknown> = settings[name];
+    return [`\`${variable}\``, fallback === null ? '' : `\`${fallback}\``, briefly(expected), meaning].map(escapeBars);
   });
-  return `## ${title}\n\n${table(['Variable', 'Default', 'Takes', 'Meaning'], rows)}\n`;
+  return `## ${title}\n\n${table(['Variable', 'Default', 'Values', 'Description'], rows)}\n`;
 }
 
-/** What every duration, size and certificate looks like is said once, above the tables. */
-const briefly = (takes: string): string =>
-  takes
+/** Drops the formats of durations, sizes and certificates, which the introduction explains once. */
+const briefly = (expected: string): string =>
+  expected
     .replace(/^(a duration|a size) .*?from /, '$1 from ')
-    .replace(/,? in PEM, or the path of a file that holds \w+$/, '');
+    .replace(/ in PEM format, inline or as a file path$/, '');
 
 const escapeBars = (text: string): string => text.replaceAll('|', '\\|');
 

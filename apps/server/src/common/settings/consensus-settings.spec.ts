@@ -8,12 +8,12 @@ const whole = {
   ADMIN_PASSWORD: 'a password',
 };
 
-describe('the settings of the log', () => {
-  it('keep it on the disks of the nodes unless told otherwise', () => {
+describe('consensus settings', () => {
+  it('default to Raft', () => {
     expect(parseEnvironment({})).toMatchObject({ consensus: 'raft', nodeId: 'node-1' });
   });
 
-  it('name a replica after its host, unless NODE_ID does', () => {
+  it('name a replica after its host unless NODE_ID is set', () => {
     expect(parseEnvironment(whole)).toMatchObject({ consensus: 'database', nodeId: replicaName() });
     expect(parseEnvironment({ ...whole, NODE_ID: 'node-1' }).nodeId).toBe('node-1');
   });
@@ -23,21 +23,23 @@ describe('the settings of the log', () => {
     ["ada's laptop", 'ada-s-laptop'],
     ['x'.repeat(80), 'x'.repeat(63)],
     ['-', 'replica'],
-  ])('make a node id of the host name %s', (host, nodeId) => {
+  ])('derive a node ID from the host name %s', (host, nodeId) => {
     expect(replicaName(host)).toBe(nodeId);
   });
 
-  it.each(['DATABASE_URL', 'JWT_SECRETS', 'ADMIN_PASSWORD'])('refuse a shared database without %s', (name) => {
-    expect(() => parseEnvironment({ ...whole, [name]: '' })).toThrow(`${name}: got no value beside CONSENSUS=database`);
+  it.each(['DATABASE_URL', 'JWT_SECRETS', 'ADMIN_PASSWORD'])('reject a shared database without %s', (name) => {
+    expect(() => parseEnvironment({ ...whole, [name]: '' })).toThrow(
+      `${name}: got no value, but CONSENSUS is database`,
+    );
   });
 
-  it('refuse a shared database beside the settings of Raft peers', () => {
+  it('reject Raft peer settings with a shared database', () => {
     const secret = { CLUSTER_SECRET: 'a secret of sixteen' };
     expect(() => parseEnvironment({ ...whole, ...secret })).toThrow(
-      'CLUSTER_SECRET: got a value beside CONSENSUS=database',
+      'CLUSTER_SECRET: got a value, but CONSENSUS is database',
     );
     expect(() => parseEnvironment({ ...whole, ...secret, CLUSTER_JOIN: '10.0.0.1:7400' })).toThrow(
-      'CLUSTER_JOIN: got a value beside CONSENSUS=database',
+      'CLUSTER_JOIN: got a value, but CONSENSUS is database',
     );
   });
 });

@@ -8,15 +8,17 @@ import type { ValuesOf } from './setting';
 const engines = ['raft', 'database'] as const;
 export type ConsensusEngine = (typeof engines)[number];
 
-/** What keeps the log that all changes go through. */
+/** Selects the engine that stores the replicated log. */
 export const consensusSettings = {
   consensus: required({
     name: 'CONSENSUS',
     fallback: 'raft',
-    takes: engines.join(' or '),
+    expected: engines.join(' or '),
     parse: (value): ConsensusEngine | undefined => engines.find((engine) => engine === value),
     meaning:
-      'Where the log of all changes is. raft: on the disks of the nodes. database: in the PostgreSQL of DATABASE_URL, which all replicas share; it needs JWT_SECRETS and ADMIN_PASSWORD too. The same on all.',
+      "Where the replicated log is stored. `raft`: on the nodes' disks. `database`: in the PostgreSQL database " +
+      'at DATABASE_URL, shared by all replicas; this also requires JWT_SECRETS and ADMIN_PASSWORD. Must be the ' +
+      'same on all nodes.',
   }),
 } as const;
 
@@ -24,27 +26,28 @@ type Checked = ValuesOf<typeof consensusSettings> &
   Pick<LoginEnvironment, 'jwtSecrets' | 'adminPassword'> &
   Pick<ClusterEnvironment, 'clusterPeers' | 'clusterJoin' | 'clusterSecrets'> & { readonly databaseUrl: string | null };
 
-/** Replicas share a database and nothing else: no disk that could hold a secret, no network between them. */
+/** Replicas share only a database: they have no disk for generated secrets and no network link to each other. */
 export function requireSharedDatabase(environment: Checked): void {
   const { consensus, databaseUrl, jwtSecrets, adminPassword, clusterPeers, clusterJoin, clusterSecrets } = environment;
   if (consensus !== 'database') return;
-  const beside = 'beside CONSENSUS=database';
+  const beside = 'but CONSENSUS is database';
   const needed = {
-    DATABASE_URL: [databaseUrl, 'the URL of the PostgreSQL that all replicas share'],
-    JWT_SECRETS: [jwtSecrets, 'the same secrets on all replicas, because none can keep a generated one'],
+    DATABASE_URL: [databaseUrl, 'the URL of the PostgreSQL database that all replicas share'],
+    JWT_SECRETS: [jwtSecrets, 'the same secrets on all replicas, because a replica cannot store a generated one'],
     ADMIN_PASSWORD: [
       adminPassword,
-      'the password of the first administrator, because no replica can keep a generated one',
+      "the first administrator's password, because a replica cannot store a generated one",
     ],
   } as const;
-  for (const [name, [value, takes]] of Object.entries(needed))
-    if (value === null) throw new WrongSetting(name, `no value ${beside}`, takes);
+  for (const [name, [value, expected]] of Object.entries(needed))
+    if (value === null) throw new WrongSetting(name, `no value, ${beside}`, expected);
   const ofPeers = { CLUSTER_PEERS: clusterPeers, CLUSTER_JOIN: clusterJoin, CLUSTER_SECRET: clusterSecrets };
   for (const [name, value] of Object.entries(ofPeers))
-    if (value !== null) throw new WrongSetting(name, `a value ${beside}`, 'none there: replicas meet in the database');
+    if (value !== null)
+      throw new WrongSetting(name, `a value, ${beside}`, 'no value, because replicas coordinate through the database');
 }
 
-/** The name of a replica that was given none: that of its container or machine. */
+/** A replica's default node ID: the host name of its container or machine. */
 export function replicaName(host: string = hostname()): string {
   const name = host.replaceAll(/[^A-Za-z0-9._-]/g, '-').slice(0, 63);
   return nodeIdPattern.test(name) ? name : 'replica';

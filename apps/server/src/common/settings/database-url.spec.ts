@@ -8,7 +8,7 @@ describe('DATABASE_URL', () => {
     'postgres://user@/configs?host=/var/run/postgresql',
     'postgres://localhost/configs',
     'postgres:///configs?host=/var/run/postgresql',
-  ])('takes %s as it is', (url) => expect(parseDatabaseUrl(url)).toBe(url));
+  ])('accepts %s unchanged', (url) => expect(parseDatabaseUrl(url)).toBe(url));
 
   it.each([
     'postgres://user:p%@db/configs',
@@ -21,5 +21,5 @@ describe('DATABASE_URL', () => {
     'postgres:///',
     'mysql://user@db/configs',
     'db.example.com',
-  ])('refuses %s', (url) => expect(parseDatabaseUrl(url)).toBeUndefined());
+  ])('rejects %s', (url) => expect(parseDatabaseUrl(url)).toBeUndefined());
 });

@@ -1,16 +1,20 @@
 export const databaseUrlTakes =
-  'a URL postgres://user:password@host:port/database with one host; special characters in it are escaped, such as % in a password as %25';
+  'a URL such as postgres://user:password@host:port/database, with a single host and percent-encoded special ' +
+  'characters (% as %25)';
 
-/** The text itself, when a driver can read it. A host may be missing: then the query names the directory of a socket. */
+/**
+ * Returns the URL unchanged if the driver can parse it. The host may be omitted when the query names a socket
+ * directory.
+ */
 export function parseDatabaseUrl(value: string): string | undefined {
   const [, authority = '', rest = ''] = /^postgres(?:ql)?:\/\/([^/?#\s]*)([^\s]*)$/.exec(value) ?? [];
   if (authority === '' && rest.length <= 1) return undefined;
   try {
     decodeURIComponent(authority + rest);
-    // A host of our own where there may be none; the port must be one.
+    // Validate the host and port, substituting localhost for a missing host.
     const at = authority.lastIndexOf('@') + 1;
     const hostAndPort = authority.slice(at);
-    // libpq tries several hosts in turn, the driver would look for one with this name.
+    // libpq supports a list of hosts, but the driver would treat it as one host name.
     if (hostAndPort.includes(',')) return undefined;
     new URL(`http://${hostAndPort === '' ? 'localhost' : hostAndPort.replace(/^:/, 'localhost:')}`);
     return value;

@@ -17,75 +17,84 @@ export type { JwtSecret } from './login-settings';
 
 function parseOrigins(value: string): readonly string[] | undefined {
   const origins = value.split(',').map((origin) => origin.trim());
-  // Origins are compared as they are: a star within one would match nothing.
+  // Origins are compared literally, so a wildcard inside one would never match.
   const isOrigin = (origin: string): boolean =>
     !origin.includes('*') && URL.canParse(origin) && new URL(origin).origin === origin;
   return origins.every((origin) => origin === '*' || isOrigin(origin)) ? origins : undefined;
 }
 
-/** The log takes commands of 5 MiB, and a text of nothing but quotes is twice as long in one. */
+/** Log commands are limited to 5 MiB, and escaping can double the size of a text inside one. */
 export const largestText = 2 * 1024 ** 2;
 
-/** Every variable that the node reads; the configuration reference is generated from this table. */
+/** Every environment variable that the node reads. The configuration reference is generated from this table. */
 export const settings = {
   port: required({
     name: 'PORT',
     fallback: '8080',
     ...wholeNumber(0, 65_535),
-    meaning: 'Port of the HTTP API; 0 takes a free one.',
+    meaning: 'The port of the HTTP API. 0 picks a free port.',
   }),
   host: required({
     name: 'HOST',
     fallback: '127.0.0.1',
-    ...text('an address or a host name', /^[A-Za-z0-9.:_-]{1,255}$/),
-    meaning: 'Address the HTTP API listens on.',
+    ...text('an IP address or host name', /^[A-Za-z0-9.:_-]{1,255}$/),
+    meaning: 'The address on which the HTTP API listens.',
   }),
   dataDir: required({
     name: 'DATA_DIR',
     fallback: './data',
     ...text('a path', /^[^\0]{1,4096}$/),
     meaning:
-      'Log, embedded database and generated secrets (mode 0600). With CONSENSUS=database only temporary files, which need not outlive a restart.',
+      'The directory for the Raft log, the embedded database and generated secrets (mode 0600). With ' +
+      'CONSENSUS=database, it holds only temporary files and need not persist across restarts.',
   }),
   databaseUrl: optional({
     name: 'DATABASE_URL',
-    takes: databaseUrlTakes,
+    expected: databaseUrlTakes,
     parse: parseDatabaseUrl,
     secret: true,
     meaning:
-      "This node's own PostgreSQL database, behind PgBouncer if you like, whose pool_mode is session or transaction; without it an embedded PostgreSQL runs in DATA_DIR. With CONSENSUS=database it is the one that all replicas share, without a pooler in between. With sslmode=require its certificate and name are checked, as with verify-full, against the authorities in sslrootcert=FILE or those that Node trusts; &uselibpqcompat=true checks what libpq would.",
+      "This node's own PostgreSQL database. If unset, the node runs an embedded PostgreSQL in DATA_DIR. " +
+      'PgBouncer works in session or transaction mode. With CONSENSUS=database, this is the database shared by ' +
+      'all replicas, and must be reached without a pooler. sslmode=require verifies the certificate and host ' +
+      'name like verify-full, against sslrootcert=FILE or the CAs that Node.js trusts; add &uselibpqcompat=true ' +
+      "for libpq's behaviour.",
   }),
   postgresDir: optional({
     name: 'POSTGRES_DIR',
     ...text('a path', /^[^\0]{1,4096}$/),
     meaning:
-      'Without DATABASE_URL: the folder of another PostgreSQL 18 that the node starts in place of the one from npm, such as /usr/lib/postgresql/18 of Debian or an environment of conda-forge. It holds bin/postgres.',
+      'A PostgreSQL 18 installation to run as the embedded database instead of the one from npm, such as ' +
+      "Debian's /usr/lib/postgresql/18 or a conda-forge environment. Must contain bin/postgres. Not used with " +
+      'DATABASE_URL.',
   }),
   databasePoolMax: required({
     name: 'DATABASE_POOL_MAX',
     fallback: '10',
     ...wholeNumber(2, 1000),
     meaning:
-      'Largest number of connections to PostgreSQL. The node itself takes up to 2 of them, with CONSENSUS=database 5; the others, at least 2, are for queries.',
+      'The maximum number of PostgreSQL connections. The node reserves up to 2 (5 with CONSENSUS=database) and ' +
+      'uses the rest, at least 2, for queries.',
   }),
   databaseConnectTimeoutMs: required({
     name: 'DATABASE_CONNECT_TIMEOUT',
     fallback: '5s',
     ...duration(100, 600_000, 'from 100ms to 10m'),
-    meaning: 'How long one attempt to connect to PostgreSQL may take.',
+    meaning: 'The timeout for each attempt to connect to PostgreSQL.',
   }),
   databaseStatementTimeoutMs: required({
     name: 'DATABASE_STATEMENT_TIMEOUT',
     fallback: '30s',
     ...duration(100, 3_600_000, 'from 100ms to 1h'),
-    meaning: 'How long one statement may take.',
+    meaning: 'The timeout for each SQL statement.',
   }),
   nodeId: required({
     name: 'NODE_ID',
     fallback: 'node-1',
     ...text('1 to 63 letters, digits, dots, dashes and underscores', nodeIdPattern),
     meaning:
-      'Stable identity of this node, never reused. With CONSENSUS=database only a name, which is by default that of the host.',
+      "This node's permanent ID, which must never be reused. With CONSENSUS=database, it is only a label and " +
+      'defaults to the host name.',
   }),
   ...consensusSettings,
   ...loginSettings,
@@ -94,94 +103,105 @@ export const settings = {
     name: 'MAX_CONTENT_BYTES',
     fallback: '1MiB',
     ...size(1024, largestText, 'from 1KiB to 2MiB'),
-    meaning: "Largest canonical text of a config's content.",
+    meaning: "The maximum size of a config's content, as canonical JSON.",
   }),
   maxSchemaBytes: required({
     name: 'MAX_SCHEMA_BYTES',
     fallback: '1MiB',
     ...size(1024, largestText, 'from 1KiB to 2MiB'),
-    meaning: 'Largest canonical text of a schema.',
+    meaning: 'The maximum size of a schema, as canonical JSON.',
   }),
   maxRequestBytes: required({
     name: 'MAX_REQUEST_BYTES',
     fallback: '2MiB',
     ...size(1024, 128 * 1024 ** 2, 'from 1KiB to 128MiB'),
     meaning:
-      'Largest request body. A changeset may have 9 MB; imported files and backups, which are read as they come, may be larger.',
+      'The maximum size of a request body. Changesets may be up to 9 MB. Imports and backups are streamed and may be larger.',
   }),
   maxResponseBytes: required({
     name: 'MAX_RESPONSE_BYTES',
     fallback: '8MiB',
     ...size(64 * 1024, 1024 ** 3, 'from 64KiB to 1GiB'),
-    meaning: 'A list page that would be larger stops early and gives a cursor.',
+    meaning:
+      'The maximum size of a page in a list response. A page that would be larger ends early and returns a cursor.',
   }),
   maxDepth: required({
     name: 'MAX_DEPTH',
     fallback: '100',
     ...wholeNumber(1, 1000),
-    meaning: 'Most levels of arrays and objects in a content.',
+    meaning: "The maximum nesting depth of arrays and objects in a config's content.",
   }),
   requestTimeoutMs: required({
     name: 'REQUEST_TIMEOUT',
     fallback: '10s',
     ...duration(100, 600_000, 'from 100ms to 10m'),
-    meaning: 'A read that takes longer is 503 timeout; a proposed write is 504 outcome-unknown.',
+    meaning:
+      'The deadline for each request. After it, a read returns 503 `timeout`, and a write that was already ' +
+      'proposed returns 504 `outcome-unknown`.',
   }),
   maxConnections: required({
     name: 'MAX_CONNECTIONS',
     fallback: '20000',
     ...wholeNumber(10, 1_000_000),
     meaning:
-      'Most connections to the HTTP API at a time; a further one is closed at once. Fewer where the limit of open files is lower. With READ_WORKERS, the processes share the limit, and streams of changes are counted separately.',
+      'The maximum number of concurrent connections to the HTTP API; further connections are closed immediately. ' +
+      'Capped by the open-file limit. With READ_WORKERS, the limit is divided among the processes, and watch ' +
+      'streams are counted separately.',
   }),
   maxConnectionsPerAddress: optional({
     name: 'MAX_CONNECTIONS_PER_ADDRESS',
     ...wholeNumber(1, 1_000_000),
-    meaning: 'Most of them from one address; behind a proxy all have its address. Unbounded without a value.',
+    meaning:
+      'The maximum number of concurrent connections from one IP address. Behind a proxy, all connections come from ' +
+      "the proxy's address. Unlimited if unset.",
   }),
   keepAliveMs: required({
     name: 'KEEP_ALIVE_TIMEOUT',
     fallback: '75s',
     ...duration(1_000, 3_600_000, 'from 1s to 1h'),
     meaning:
-      'How long a connection may be idle; longer than your proxy or balancer keeps its own (60 s by default in most).',
+      'How long an idle connection stays open. Set it higher than the idle timeout of your proxy or load ' +
+      'balancer (usually 60 s).',
   }),
   rateLimitAdmin: optional({
     name: 'RATE_LIMIT_ADMIN',
     ...wholeNumber(1, 10_000_000),
     meaning:
-      'Most requests a minute of each user. Logins and renewals have a second limit of the same size. Off without a value.',
+      'The maximum requests per minute per user. Logins and token refreshes have a separate limit of the same ' +
+      'size. Unlimited if unset.',
   }),
   rateLimitRead: optional({
     name: 'RATE_LIMIT_READ',
     ...wholeNumber(1, 100_000_000),
-    meaning: 'Requests a minute for each API key; off without a value.',
+    meaning: 'The maximum requests per minute per API key. Unlimited if unset.',
   }),
   rateLimitAddress: optional({
     name: 'RATE_LIMIT_ADDRESS',
     ...wholeNumber(1, 100_000_000),
     meaning:
-      'Requests a minute from each IPv4 address or IPv6 /64, with and without credentials; off without a value. Behind a proxy all have its address unless TRUST_PROXY is set.',
+      'The maximum requests per minute per IPv4 address or IPv6 /64, authenticated or not. Unlimited if unset. ' +
+      "Behind a proxy, set TRUST_PROXY, or all clients share the proxy's address.",
   }),
   readWorkers: required({
     name: 'READ_WORKERS',
     fallback: '0',
     ...wholeNumber(0, 64),
     meaning:
-      'Extra processes that answer reads of single configs, for machines with more than two cores. Of no use with RATE_LIMIT_READ or RATE_LIMIT_ADDRESS.',
+      'The number of extra processes that serve single-config reads, for machines with more than two cores. They ' +
+      'bring no benefit if RATE_LIMIT_READ or RATE_LIMIT_ADDRESS is set.',
   }),
   corsOrigins: optional({
     name: 'CORS_ORIGINS',
-    takes: 'a comma list of origins such as https://console.example.com, or *',
+    expected: 'a comma-separated list of origins such as https://console.example.com, or *',
     parse: parseOrigins,
-    meaning: 'Origins that browsers may call the API from; none without a value.',
+    meaning: 'The origins from which browsers may call the API. Cross-origin requests are disabled if unset.',
   }),
   logLevel: required({
     name: 'LOG_LEVEL',
     fallback: 'info',
-    takes: logLevels.join(', '),
+    expected: logLevels.join(', '),
     parse: (value): LogLevel | undefined => logLevels.find((level) => level === value),
-    meaning: 'Least level that is logged.',
+    meaning: 'The minimum log level.',
   }),
   ...webhookSettings,
   ...redisSettings,
@@ -191,14 +211,17 @@ export const settings = {
 } as const;
 
 export type Environment = ValuesOf<typeof settings> & {
-  /** For the log: the values that were ignored. */
+  /** Warnings about ignored values, to be logged at startup. */
   readonly warnings: readonly string[];
 };
 
-/** Injection token of the frozen environment. */
-export const ENVIRONMENT = Symbol('environment');
+/** The injection token for the parsed, frozen settings. */
+export const ENVIRONMENT = Symbol('settings');
 
-/** Parses all variables once. Throws WrongSetting, whose message is the one line an operator needs. */
+/**
+ * Parses all settings from environment variables. Throws `InvalidSettingError` with a one-line message for the
+ * operator.
+ */
 export function parseEnvironment(variables: Readonly<Record<string, string | undefined>>): Environment {
   const warnings: string[] = [];
   const entries = Object.entries(settings).map(([name, setting]) => [
@@ -217,7 +240,7 @@ export function parseEnvironment(variables: Readonly<Record<string, string | und
   return Object.freeze(environment);
 }
 
-/** A content or schema of the allowed size must fit in a request. */
+/** A content or schema of the maximum size must fit in a request. */
 function requireContentFitsRequest({ maxContentBytes, maxSchemaBytes, maxRequestBytes }: Environment): void {
   for (const [name, bytes] of [
     ['MAX_CONTENT_BYTES', maxContentBytes],

@@ -18,13 +18,13 @@ export interface OtlpTarget {
   readonly headers: Readonly<Record<string, string>>;
 }
 
-/** Where traces go; null when they are not sent. */
+/** Returns the export target for traces, or null if they are disabled. */
 export function tracesTarget(settings: OtlpSettings): OtlpTarget | null {
   if (settings.telemetryDisabled || settings.tracesExporter === 'none') return null;
   return targetOf(settings, 'traces', settings.otlpTracesEndpoint, settings.otlpTracesHeaders);
 }
 
-/** Where metrics go; null when they are not sent. */
+/** Returns the export target for metrics, or null if they are disabled. */
 export function metricsTarget(settings: OtlpSettings): OtlpTarget | null {
   if (settings.telemetryDisabled || settings.metricsExporter === 'none') return null;
   return targetOf(settings, 'metrics', settings.otlpMetricsEndpoint, settings.otlpMetricsHeaders);

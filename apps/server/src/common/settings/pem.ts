@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 
-/** Takes a PEM text or the path of a file, and returns the text. */
+/** Accepts PEM text or a file path, and returns the PEM text. */
 export function parsePem(value: string): string | undefined {
   const isPath = !value.includes('-----BEGIN') && existsSync(value);
   const pem = isPath ? readable(value) : value;
@@ -15,19 +15,19 @@ function readable(path: string): string | undefined {
   }
 }
 
-/** A PEM text and the file that it came from, if any: a file may be replaced later. */
+/** PEM text and its source file, if any, so that it can be reloaded when the file changes. */
 export interface Pem {
   readonly text: string;
   readonly file: string | null;
 }
 
-/** The same with the path. `file`: the file that the value itself was read from. */
+/** Like `parsePem`, but also records the source file. `file` is set if the value itself came from NAME_FILE. */
 function sourceOf(value: string, file: string | null = null): Pem | undefined {
   const text = parsePem(value);
   return text === undefined ? undefined : { text, file: text === value ? file : value };
 }
 
 export const pem = (what: string) => ({
-  takes: `${what} in PEM, or the path of a file that holds it`,
+  expected: `${what} in PEM format, inline or as a file path`,
   parse: sourceOf,
 });

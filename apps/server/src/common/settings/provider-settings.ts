@@ -14,7 +14,7 @@ function parseIssuer(value: string): string | undefined {
   return isSafe && url.username === '' && url.search === '' && url.hash === '' ? value : undefined;
 }
 
-/** A claim and the value that it must have, such as `hd=example.com`. */
+/** Claims and the values that they must have, such as `hd=example.com`. */
 export type RequiredClaims = readonly (readonly [name: string, value: string])[];
 
 function parseClaims(value: string): RequiredClaims | undefined {
@@ -33,14 +33,16 @@ function parseScopes(value: string): readonly string[] | undefined {
 
 const name = text('1 to 200 characters', /^[^\p{Cc}]{1,200}$/u);
 
-/** The company's account, with which people sign in. */
+/** Single sign-on (OIDC) settings, and the keys for encrypting secrets. */
 export const providerSettings = {
   oidcIssuer: optional({
     name: 'OIDC_ISSUER',
-    takes: 'the https URL of an OpenID provider, without a query (http only on this machine)',
+    expected: 'an https URL without a query (http only for localhost)',
     parse: parseIssuer,
     meaning:
-      'The OpenID provider that people sign in with. Needs OIDC_CLIENT_ID, OIDC_CLIENT_SECRET, and a PUBLIC_URL without a path. Off without a value. The same on all members, like all OIDC_*.',
+      'The issuer URL of your OpenID Connect identity provider. Setting it enables SSO, and requires ' +
+      'OIDC_CLIENT_ID, OIDC_CLIENT_SECRET and a PUBLIC_URL without a path. All OIDC_* variables must be the same ' +
+      'on all nodes.',
   }),
   oidcClientId: optional({
     name: 'OIDC_CLIENT_ID',
@@ -57,11 +59,11 @@ export const providerSettings = {
     name: 'OIDC_NAME',
     fallback: 'your company account',
     ...name,
-    meaning: 'What the button says after "Sign in with".',
+    meaning: 'The text after "Sign in with" on the console\'s SSO button.',
   }),
   oidcScopes: optional({
     name: 'OIDC_SCOPES',
-    takes: 'scopes separated by spaces or commas, such as openid email profile',
+    expected: 'scopes separated by spaces or commas, such as openid email profile',
     parse: parseScopes,
     meaning:
       'The scopes to request; openid is always added. By default: email and profile, plus groups and offline_access if the discovery document lists them.',
@@ -70,30 +72,34 @@ export const providerSettings = {
     name: 'OIDC_GROUPS_CLAIM',
     fallback: 'groups',
     ...name,
-    meaning: "The claim that lists a person's groups, which can have roles in projects.",
+    meaning: "The claim that lists a user's groups. Groups can be given project roles.",
   }),
   oidcRequire: optional({
     name: 'OIDC_REQUIRE',
-    takes: 'a comma list of claims with their values, such as hd=example.com',
+    expected: 'a comma-separated list of claim=value pairs, such as hd=example.com',
     parse: parseClaims,
-    meaning: 'Claims that every account must have. Needed with issuers at which anybody has an account.',
+    meaning:
+      'Claims that an account must have to sign in. Required for public issuers such as Google, where anyone can ' +
+      'create an account.',
   }),
   oidcAdminGroup: optional({
     name: 'OIDC_ADMIN_GROUP',
     ...name,
-    meaning: 'The members of this group are system administrators, besides those who are by name.',
+    meaning:
+      'Members of this group are system administrators, in addition to users who were made administrators directly.',
   }),
   passwordLogin: required({
     name: 'PASSWORD_LOGIN',
     fallback: 'everybody',
-    takes: passwordLogins.join(' or '),
+    expected: passwordLogins.join(' or '),
     parse: (value): PasswordLogin | undefined => passwordLogins.find((who) => who === value),
     meaning:
-      'Who may log in with a password beside OIDC_ISSUER. With administrators, each such login is told to SECURITY_NOTICES_URL.',
+      'Who may log in with a password when SSO is enabled. With `administrators`, each password login is ' +
+      'reported to SECURITY_NOTICES_URL.',
   }),
   secretsKeys: optional({
     name: 'SECRETS_KEYS',
-    takes: namedSecrets,
+    expected: namedSecrets,
     parse: parseNamedSecrets,
     secret: true,
     meaning:
@@ -103,13 +109,13 @@ export const providerSettings = {
 
 type ProviderEnvironment = ValuesOf<typeof providerSettings> & { readonly publicUrl: string | null };
 
-/** Issuers at which anybody can have an account: without a claim they would let everybody in. */
+/** Issuers where anyone can create an account. Without a required claim, anyone could sign in. */
 const openIssuers = [
   /^https:\/\/accounts\.google\.com\/?$/,
   /^https:\/\/login\.microsoftonline\.com\/(common|organizations|consumers)(\/|$)/,
 ];
 
-/** Browsers keep no login for plain HTTP, but on this machine. */
+/** Browsers keep the session cookie only over HTTPS, except on localhost. */
 function isPlaceOfPeople(publicUrl: string): boolean {
   const url = new URL(publicUrl);
   return url.pathname === '/' && (url.protocol === 'https:' || isLoopback(url));
@@ -122,23 +128,23 @@ export function requireProvider(environment: ProviderEnvironment): void {
       throw new WrongSetting(
         'PASSWORD_LOGIN',
         '"administrators" without OIDC_ISSUER',
-        'administrators only beside a provider',
+        'administrators only when SSO is configured',
       );
     return;
   }
   const needed = { OIDC_CLIENT_ID: oidcClientId, OIDC_CLIENT_SECRET: oidcClientSecret, PUBLIC_URL: publicUrl };
   for (const [variable, value] of Object.entries(needed))
-    if (value === null) throw new WrongSetting(variable, 'nothing', 'a value beside OIDC_ISSUER');
+    if (value === null) throw new WrongSetting(variable, 'no value', 'a value, because OIDC_ISSUER is set');
   if (!isPlaceOfPeople(publicUrl ?? ''))
     throw new WrongSetting(
       'PUBLIC_URL',
       JSON.stringify(publicUrl),
-      'an https URL without a path beside OIDC_ISSUER (http only on this machine)',
+      'an https URL without a path, because OIDC_ISSUER is set (http only for localhost)',
     );
   if (oidcRequire === null && openIssuers.some((issuer) => issuer.test(oidcIssuer)))
     throw new WrongSetting(
       'OIDC_REQUIRE',
-      'nothing',
-      `a claim such as hd=example.com beside ${oidcIssuer}, where anybody has an account`,
+      'no value',
+      `a claim such as hd=example.com, because anyone can create an account at ${oidcIssuer}`,
     );
 }

@@ -10,44 +10,46 @@ function parseRedisUrl(value: string): string | undefined {
   return hostname !== '' && /^(\/(\d{1,4})?)?$/.test(pathname) && search === '' && hash === '' ? value : undefined;
 }
 
-/** Settings of external services, which may be unavailable at any time. */
+/** Settings for Redis, which is optional and may be unavailable at any time. */
 export const redisSettings = {
   redisUrl: optional({
     name: 'REDIS_URL',
-    takes: 'redis://user:password@host:6379/0, or rediss:// for TLS, without a query',
+    expected: 'redis://user:password@host:6379/0, or rediss:// for TLS, without a query',
     parse: parseRedisUrl,
     secret: true,
     meaning:
-      'A Redis through which the nodes share their request limits. While it is away, each node limits by itself.',
+      'A Redis server through which the nodes share rate limits. While it is unavailable, each node enforces the ' +
+      'limits on its own.',
   }),
   redisTlsCa: optional({
     name: 'REDIS_TLS_CA',
-    takes: 'one or more certificates in PEM, or the path of a file that holds them',
+    expected: 'one or more certificates in PEM format, inline or as a file path',
     parse: parsePem,
-    meaning: 'Authorities for the certificate of Redis; by default those that Node trusts.',
+    meaning: 'The CA certificates used to verify Redis. Defaults to the CAs that Node.js trusts.',
   }),
   redisMirror: required({
     name: 'REDIS_MIRROR',
     fallback: 'false',
     ...yesNo,
     meaning:
-      'Whether the configs are copied to Redis, for software that reads them there. Passwords in configs are copied too, but not the values of secrets.',
+      'Whether to mirror configs to Redis, for software that reads them from there. Plaintext passwords in ' +
+      'configs are mirrored too, but secret values are not.',
   }),
 } as const;
 
-/** Checks that involve several variables. */
+/** Checks the Redis settings that depend on each other. */
 export function requireRedis({ redisUrl, redisTlsCa, redisMirror }: ValuesOf<typeof redisSettings>): void {
   if (redisMirror && redisUrl === null)
-    throw new WrongSetting('REDIS_MIRROR', 'true without REDIS_URL', 'both of them');
+    throw new WrongSetting('REDIS_MIRROR', 'true without REDIS_URL', 'REDIS_URL to be set as well');
   if (redisTlsCa === null) return;
   if (!redisUrl?.startsWith('rediss:'))
-    throw new WrongSetting('REDIS_TLS_CA', 'a value', 'one only beside a REDIS_URL that begins with rediss://');
+    throw new WrongSetting('REDIS_TLS_CA', 'a value', 'no value unless REDIS_URL starts with rediss://');
   try {
     createSecureContext({ ca: redisTlsCa });
-    // OpenSSL would accept a key, or half a certificate, as an authority.
-    if (!isWhole(redisTlsCa)) throw new Error('it holds no certificate, or half of one');
+    // OpenSSL would accept a private key or a truncated certificate as a CA.
+    if (!isWhole(redisTlsCa)) throw new Error('the certificate is missing or truncated');
   } catch (error) {
     const [reason] = (error as Error).message.split('\n');
-    throw new WrongSetting('REDIS_TLS_CA', `what cannot be used (${reason})`, redisSettings.redisTlsCa.takes);
+    throw new WrongSetting('REDIS_TLS_CA', `an unusable value (${reason})`, redisSettings.redisTlsCa.expected);
   }
 }

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { secretFile } from './secret-file';
 import { WrongSetting } from './setting';
 
-describe('a file with a secret', () => {
+describe('secretFile', () => {
   const directory = mkdtempSync(join(tmpdir(), 'secret-file-'));
   const path = join(directory, 'secret');
   afterAll(() => rmSync(directory, { recursive: true }));
@@ -12,14 +12,14 @@ describe('a file with a secret', () => {
 
   const modeOf = (): number => statSync(path).mode & 0o777;
 
-  it('is made once, for this user only', () => {
+  it('creates the file once, readable only by its owner', () => {
     expect(secretFile(path, 4, () => 'first')).toBe('first');
     expect(secretFile(path, 4, () => 'second')).toBe('first');
     expect(modeOf()).toBe(0o600);
   });
 
   it.each(['', '\n', '   \n\n', 'x'.repeat(31)])(
-    'that was emptied or cut off is refused by name, and left alone: %j',
+    'rejects an empty or truncated file by name and leaves it unchanged: %j',
     (text) => {
       writeFileSync(path, text, { mode: 0o600 });
       const readSecret = () => secretFile(path, 32, () => 'n'.repeat(32));
@@ -30,7 +30,7 @@ describe('a file with a secret', () => {
     },
   );
 
-  it.each([0o644, 0o640, 0o604])('of mode %o is made private', (mode) => {
+  it.each([0o644, 0o640, 0o604])('changes mode %o to 600', (mode) => {
     writeFileSync(path, 'kept');
     chmodSync(path, mode);
     expect(secretFile(path, 4, () => 'new')).toBe('kept');

@@ -14,8 +14,8 @@ import { dirname } from 'node:path';
 import { WrongSetting } from './setting';
 
 /**
- * Reads the secret in a file of mode 0600. The first call creates it, complete and synced or not at all. If it has
- * fewer than `minCharacters`, it was emptied or truncated; then it is refused, because a new secret would hide that.
+ * Reads the secret from a file with mode 0600, creating it atomically and durably on the first call. A secret shorter
+ * than `minCharacters` was emptied or truncated, and is rejected because generating a new one would hide the damage.
  */
 export function secretFile(path: string, minCharacters: number, make: () => string): string {
   const found = readSecret(path, minCharacters);
@@ -42,7 +42,7 @@ export function secretFile(path: string, minCharacters: number, make: () => stri
   return readFileSync(path, 'utf8').trim();
 }
 
-/** Reads the secret in the file; undefined without a file. */
+/** Returns the secret in the file, or undefined if the file does not exist. */
 export function readSecret(path: string, minCharacters: number): string | undefined {
   let secret: string;
   try {
@@ -52,8 +52,8 @@ export function readSecret(path: string, minCharacters: number): string | undefi
     throw error;
   }
   if (secret.length < minCharacters) {
-    const takes = `a secret of at least ${minCharacters} characters; put the right file back, or remove it to have a new one made`;
-    throw new WrongSetting(path, `${secret.length} characters`, takes);
+    const expected = `a secret of at least ${minCharacters} characters; restore the file, or delete it to generate a new secret`;
+    throw new WrongSetting(path, `${secret.length} characters`, expected);
   }
   keepPrivate(path);
   return secret;
@@ -68,7 +68,7 @@ function keepPrivate(path: string): void {
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     process.emitWarning(
-      `${path} may be read by others (mode 0${mode.toString(8)}), and that cannot be changed: ${code}`,
+      `${path} is accessible to other users (mode 0${mode.toString(8)}), and changing its mode failed: ${code}`,
     );
   }
 }

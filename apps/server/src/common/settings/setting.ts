@@ -1,25 +1,25 @@
 import { readFileSync } from 'node:fs';
 import { parseDuration, parseSize } from './units';
 
-/** A variable of the environment: how it is parsed, what it takes in words, and what it means. */
+/** An environment variable: how to parse it, and how to describe it in errors and in the reference. */
 export interface Setting<Value> {
   readonly name: string;
-  /** As text, the way an operator would write it; null means that the variable may be left out and has no value. */
+  /** The default, written as an operator would. Null means that the setting is optional and has no default. */
   readonly fallback: string | null;
-  readonly takes: string;
+  readonly expected: string;
   readonly meaning: string;
   readonly secret?: boolean;
-  /** For variables of others (OpenTelemetry): an unknown value is logged and ignored. */
+  /** Log and ignore an invalid value instead of failing. Used for OpenTelemetry's variables. */
   readonly isLenient?: boolean;
-  /** `file`: where NAME_FILE says that the text lies. */
+  /** `file` is the path in NAME_FILE, if the text came from there. */
   readonly parse: (text: string, file?: string | null) => Value | undefined;
 }
 
-/** A wrong value refuses the boot with one line. */
+/** Aborts startup with a one-line message. */
 export class WrongSetting extends Error {
-  constructor(name: string, got: string, takes: string) {
-    super(`${name}: got ${got}; it takes ${takes}`);
-    this.name = 'WrongSetting';
+  constructor(name: string, got: string, expected: string) {
+    super(`${name}: got ${got}; expected ${expected}`);
+    this.name = 'InvalidSettingError';
   }
 }
 
@@ -30,13 +30,13 @@ interface Text {
 
 type Variables = Readonly<Record<string, string | undefined>>;
 
-/** The value of NAME, or the text in the file that NAME_FILE points at (without its last line break). */
+/** Returns the value of NAME, or the contents of the file at NAME_FILE without trailing newlines. */
 function textOf(setting: Setting<unknown>, variables: Variables): Text {
-  const { name, takes } = setting;
+  const { name, expected } = setting;
   const direct = variables[name];
   const file = variables[`${name}_FILE`];
   if (direct !== undefined && direct !== '' && file !== undefined && file !== '') {
-    throw new WrongSetting(`${name}_FILE`, `a value beside ${name}`, 'one of the two');
+    throw new WrongSetting(`${name}_FILE`, `a value, but ${name} is also set`, 'only one of them');
   }
   if (file !== undefined && file !== '') {
     try {
@@ -51,7 +51,7 @@ function textOf(setting: Setting<unknown>, variables: Variables): Text {
       throw new WrongSetting(
         `${name}_FILE`,
         `"${file}" (${(error as NodeJS.ErrnoException).code ?? 'unreadable'})`,
-        `the path of a readable file that holds ${takes}`,
+        `the path of a readable file that contains ${expected}`,
       );
     }
   }
@@ -60,21 +60,21 @@ function textOf(setting: Setting<unknown>, variables: Variables): Text {
 
 const mostTold = 200;
 
-/** As long as any key in base64, and longer than a name or path that people write. */
+/** Matches base64 runs long enough to be a key, and longer than any ordinary name or path. */
 const keyLike = /[A-Za-z0-9+/=]{60,}/g;
 
 /**
- * There may be a key in place of its path, and a password in a URL. In an invalid URL the end of the password is
- * unclear: it may contain any of `/?#@`.
+ * Redacts a value for an error message: it may be a key pasted instead of a path, or a URL with a password. In an
+ * invalid URL the password could end anywhere, because it may contain any of `/?#@`.
  */
 function describeValue(text: string): string {
-  if (text.length > mostTold) return `a text of ${text.length} characters`;
+  if (text.length > mostTold) return `a string of ${text.length} characters`;
   const withoutUser = /:[^]*@/.test(text) ? text.replace(/^([a-z][a-z0-9+.-]*:\/\/)?[^]*$/i, '$1***') : text;
   const withoutQuery = text.includes('://') ? withoutUser.replace(/([?#])[^]*$/, '$1***') : withoutUser;
   return JSON.stringify(withoutQuery.replace(keyLike, '***'));
 }
 
-/** `warn` is told of a value that is passed over. */
+/** `warn` is called when a lenient setting's invalid value is ignored. */
 export function readSetting<Value>(
   setting: Setting<Value>,
   variables: Variables,
@@ -86,40 +86,40 @@ export function readSetting<Value>(
   if (value !== undefined) return value;
   const wrong = new WrongSetting(
     setting.name,
-    setting.secret ? 'a secret of another form' : describeValue(text),
-    setting.takes,
+    setting.secret ? 'an invalid secret value' : describeValue(text),
+    setting.expected,
   );
   if (!setting.isLenient) throw wrong;
-  warn(`${wrong.message}. It is passed over.`);
+  warn(`${wrong.message}. The value is ignored.`);
   return setting.fallback === null ? null : (setting.parse(setting.fallback) ?? null);
 }
 
-export const text = (takes: string, pattern: RegExp) => ({
-  takes,
+export const text = (expected: string, pattern: RegExp) => ({
+  expected,
   parse: (value: string) => (pattern.test(value) ? value : undefined),
 });
 export const wholeNumber = (min: number, max: number) => ({
-  takes: `a whole number from ${min} to ${max}`,
+  expected: `an integer from ${min} to ${max}`,
   parse: (value: string) =>
     /^\d{1,15}$/.test(value) && Number(value) >= min && Number(value) <= max ? Number(value) : undefined,
 });
 export const duration = (minMs: number, maxMs: number, range: string) => ({
-  takes: `a duration such as 500ms, 10s, 15m, 12h or 30d, ${range}`,
+  expected: `a duration such as 500ms, 10s, 15m, 12h or 30d, ${range}`,
   parse: (value: string) => {
     const ms = parseDuration(value);
     return ms !== undefined && ms >= minMs && ms <= maxMs ? ms : undefined;
   },
 });
 export const size = (min: number, max: number, range: string) => ({
-  takes: `a size in bytes or such as 512KiB or 1MiB, ${range}`,
+  expected: `a size such as 4096, 512KiB or 1MiB, ${range}`,
   parse: (value: string) => {
     const bytes = parseSize(value);
     return bytes !== undefined && bytes >= min && bytes <= max ? bytes : undefined;
   },
 });
-export const yesNo = { takes: 'true or false', parse: (value: string) => ({ true: true, false: false })[value] };
+export const yesNo = { expected: 'true or false', parse: (value: string) => ({ true: true, false: false })[value] };
 
-/** A setting with a default always has a value, one without may be missing: the type of the environment follows. */
+/** A setting with a default always has a value, and one without may be null. `ValuesOf` derives the types from this. */
 export const required = <Value>(
   setting: Omit<Setting<Value>, 'fallback'> & { readonly fallback: string },
 ): Setting<Value> & { readonly fallback: string } => setting;

@@ -8,12 +8,12 @@ const shortestSecret = 32;
 
 type Sources = Pick<Environment, 'jwtSecrets' | 'clusterSecrets' | 'dataDir'>;
 
-/** The secrets that all nodes have, the present one first. A node alone makes one, and keeps it. */
+/** Returns the secrets that all nodes share, current one first. A single node generates and stores its own. */
 export function sharedSecrets({ jwtSecrets, clusterSecrets, dataDir }: Sources): readonly JwtSecret[] {
   return jwtSecrets ?? clusterSecrets?.map(deriveSecret) ?? [ensureSecret(join(dataDir, 'jwt-secret'))];
 }
 
-/** All members derive the same secret, so a token of one is valid on all. */
+/** All nodes derive the same secret, so a token issued by one is valid on all. */
 function deriveSecret(clusterSecret: string): JwtSecret {
   const key = Buffer.from(hkdfSync('sha256', clusterSecret, '', 'config-guardian access tokens', 32));
   return nameSecret('cluster', key.toString('base64url'));
@@ -31,7 +31,10 @@ function nameSecret(origin: string, secret: string): JwtSecret {
   return { kid: `${origin}-${createHash('sha256').update(secret).digest('hex').slice(0, 8)}`, secret };
 }
 
-/** Gives personal values, such as addresses, names that only the nodes can find: the same on all of them. */
+/**
+ * Returns a function that pseudonymizes personal data such as email addresses with a keyed hash, identically on all
+ * nodes.
+ */
 export function privateNames(environment: Sources): (value: string) => string {
   let key: Buffer | undefined;
   return (value) => {

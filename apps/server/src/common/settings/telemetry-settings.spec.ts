@@ -1,7 +1,7 @@
 import { parseEnvironment } from './env';
 import { metricsTarget, tracesTarget } from './otlp-target';
 
-/** Why the start is refused, or what the log says. */
+/** Returns the startup error, or else the warnings. */
 function messagesOf(variables: Readonly<Record<string, string>>): string {
   try {
     return parseEnvironment(variables).warnings.join('\n');
@@ -10,12 +10,12 @@ function messagesOf(variables: Readonly<Record<string, string>>): string {
   }
 }
 
-describe('the settings of OpenTelemetry', () => {
-  it('are off without an endpoint', () => {
+describe('OpenTelemetry settings', () => {
+  it('disable export without an endpoint', () => {
     expect(parseEnvironment({})).toMatchObject({ otlpEndpoint: null, metricsExporter: 'none' });
   });
 
-  it('are read as OpenTelemetry writes them', () => {
+  it('follow the OpenTelemetry formats', () => {
     const environment = parseEnvironment({
       OTEL_EXPORTER_OTLP_ENDPOINT: 'https://collector.example:4318/otlp',
       OTEL_EXPORTER_OTLP_HEADERS: 'authorization=Bearer%20abc, x-tenant=one',
@@ -42,11 +42,11 @@ describe('the settings of OpenTelemetry', () => {
     ['OTEL_METRIC_EXPORT_INTERVAL', '5', { metricExportIntervalMs: 60_000 }],
     ['OTEL_SERVICE_NAME', 'two\nlines', { serviceName: null }],
     ['OTEL_SDK_DISABLED', 'yes', { telemetryDisabled: false }],
-  ])('%s=%s is told and passed over', (name, value, taken) => {
+  ])('ignore %s=%s with a warning', (name, value, taken) => {
     const environment = parseEnvironment({ [name]: value });
     expect(environment).toMatchObject(taken);
     expect(environment.warnings).toEqual([
-      expect.stringMatching(new RegExp(`^${name}: got .* It is passed over\\.$`, 's')),
+      expect.stringMatching(new RegExp(`^${name}: got .* The value is ignored\\.$`, 's')),
     ]);
   });
 
@@ -55,11 +55,11 @@ describe('the settings of OpenTelemetry', () => {
     ['OTEL_METRICS_EXPORTER', 'prometheus', { metricsExporter: 'none' }],
     ['OTEL_METRICS_EXPORTER', 'Prometheus, OTLP', { metricsExporter: 'otlp' }],
     ['OTEL_SDK_DISABLED', 'TRUE', { telemetryDisabled: true }],
-  ])('%s=%s is taken without a word', (name, value, taken) => {
+  ])('accept %s=%s without a warning', (name, value, taken) => {
     expect(parseEnvironment({ [name]: value })).toMatchObject({ ...taken, warnings: [] });
   });
 
-  it('send each signal where it is said', () => {
+  it('send each signal to its configured endpoint', () => {
     const of = (variables: Record<string, string>) => {
       const environment = parseEnvironment({ OTEL_METRICS_EXPORTER: 'otlp', ...variables });
       return [tracesTarget(environment), metricsTarget(environment)];
@@ -94,10 +94,10 @@ describe('the settings of OpenTelemetry', () => {
     ['API_ADVERTISE', 'http://node-1:8080/?token=a@hunter2'],
     ['OTEL_EXPORTER_OTLP_ENDPOINT', 'https:user:hunter2@collector:99999'],
     ['TLS_CERT', `hunter2${'A'.repeat(300)}`],
-    // The private key of Ed25519 is this short, in PEM without its first line and in base64 of the whole.
+    // An Ed25519 private key is this short, both as PEM without its dashes and as plain base64.
     ['TLS_CERT', `BEGIN PRIVATE KEY\n${'A'.repeat(40)}hunter2${'/+A='.repeat(4)}A\nEND PRIVATE KEY\n`],
     ['TLS_CERT', `${'A/+'.repeat(40)}hunter2${'A'.repeat(33)}`],
-  ])('tells of %s=%s no more than may be told', (name, value) => {
+  ])('redact credentials in the message about %s=%s', (name, value) => {
     const told = messagesOf({ [name]: value });
     expect(told).toContain(name);
     expect(told).not.toMatch(/hunter2|ter2/);
@@ -107,14 +107,14 @@ describe('the settings of OpenTelemetry', () => {
     ['API_ADVERTISE', 'ftp://node-1:8080', '"ftp://node-1:8080"'],
     ['TLS_CERT', '/run/secrets/config-guardian/tls.crt', '"/run/secrets/config-guardian/tls.crt"'],
     ['ADMIN_EMAIL', 'ada@@example.com', '"ada@@example.com"'],
-  ])('tells of %s=%s what it got', (name, value, told) => {
+  ])('echo the harmless value in the message about %s=%s', (name, value, told) => {
     expect(() => parseEnvironment({ [name]: value })).toThrow(`${name}: got ${told}`);
   });
 
-  it('does not repeat headers, which may hold a credential', () => {
+  it('do not echo headers, which may contain a credential', () => {
     for (const headers of ['secret', 'authorization=Basic%20c2Vj%0AcmV0'])
       expect(parseEnvironment({ OTEL_EXPORTER_OTLP_HEADERS: headers }).warnings).toEqual([
-        expect.stringContaining('a secret of another form'),
+        expect.stringContaining('an invalid secret value'),
       ]);
   });
 });

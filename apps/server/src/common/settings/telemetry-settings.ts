@@ -14,9 +14,9 @@ export type TracesSampler = (typeof samplers)[number];
 
 export type TelemetryExporter = 'otlp' | 'none';
 
-/** A list, in which others may stand too: `/metrics` is there for Prometheus whatever this says. */
+/** The value is a list and may include `prometheus`, which is a no-op: `/metrics` is always served. */
 const exporter = {
-  takes: 'otlp or none',
+  expected: 'otlp or none',
   parse: (value: string): TelemetryExporter | undefined => {
     const names = value.toLowerCase().split(',');
     if (names.some((name) => name.trim() === 'otlp')) return 'otlp';
@@ -30,7 +30,7 @@ function parseEndpoint(value: string): string | undefined {
   return /^https?:$/.test(protocol) && `${username}${password}${search}${hash}` === '' ? value : undefined;
 }
 
-/** As OpenTelemetry writes them: `name=value,name=value`, the values URL-encoded. */
+/** Parses OpenTelemetry's format: `name=value,name=value` with URL-encoded values. */
 function parseHeaders(value: string): Readonly<Record<string, string>> | undefined {
   const headers: Record<string, string> = {};
   for (const part of value.split(',')) {
@@ -38,7 +38,7 @@ function parseHeaders(value: string): Readonly<Record<string, string>> | undefin
     if (name === undefined || encoded === undefined) return undefined;
     try {
       headers[name] = decodeURIComponent(encoded);
-      // A header with a line break fails each time, and some senders log the value with the reason.
+      // A header with a line break would fail every export, and some exporters log its value in the error.
       validateHeaderValue(name, headers[name]);
     } catch {
       return undefined;
@@ -48,105 +48,110 @@ function parseHeaders(value: string): Readonly<Record<string, string>> | undefin
 }
 
 const endpoint = {
-  takes:
-    'a URL such as http://collector:4318, without user and password (OTEL_EXPORTER_OTLP_HEADERS has room for them)',
+  expected: 'a URL such as http://collector:4318, without credentials (use OTEL_EXPORTER_OTLP_HEADERS)',
   parse: parseEndpoint,
 };
-const headers = { takes: 'a comma list of name=value, the values URL-encoded', parse: parseHeaders, secret: true };
+const headers = {
+  expected: 'a comma-separated list of name=value pairs with URL-encoded values',
+  parse: parseHeaders,
+  secret: true,
+};
 
 /**
- * OpenTelemetry names these variables, and whoever runs a cluster sets them for all that runs in it. So an unknown value is
- * passed over, as its specification asks. The SDK reads more of them itself (OTEL_BSP_*, OTEL_EXPORTER_OTLP_TIMEOUT).
+ * OpenTelemetry defines these variables, and they are often set for every workload in a cluster, so invalid values are
+ * ignored, as its specification requires. The SDK reads others directly (OTEL_BSP_*, OTEL_EXPORTER_OTLP_TIMEOUT).
  */
 const ofOpenTelemetry = {
   telemetryDisabled: required({
     name: 'OTEL_SDK_DISABLED',
     fallback: 'false',
-    takes: 'true or false',
+    expected: 'true or false',
     parse: (value: string) => ({ true: true, false: false })[value.toLowerCase()],
-    meaning: 'Turns traces and metrics off, whatever the other variables say.',
+    meaning: 'Disables the export of traces and metrics, regardless of the other variables.',
   }),
   otlpEndpoint: optional({
     name: 'OTEL_EXPORTER_OTLP_ENDPOINT',
     ...endpoint,
-    meaning: 'OTLP over HTTP: traces go to /v1/traces below it, metrics to /v1/metrics. Off without a value.',
+    meaning:
+      'The base URL of an OTLP/HTTP receiver. Traces go to /v1/traces and metrics to /v1/metrics. Export is disabled if unset.',
   }),
   otlpTracesEndpoint: optional({
     name: 'OTEL_EXPORTER_OTLP_TRACES_ENDPOINT',
     ...endpoint,
-    meaning: 'The whole URL for traces, instead of the one above.',
+    meaning: 'The full URL for traces. Overrides OTEL_EXPORTER_OTLP_ENDPOINT.',
   }),
   otlpMetricsEndpoint: optional({
     name: 'OTEL_EXPORTER_OTLP_METRICS_ENDPOINT',
     ...endpoint,
-    meaning: 'The whole URL for metrics, instead of the one above.',
+    meaning: 'The full URL for metrics. Overrides OTEL_EXPORTER_OTLP_ENDPOINT.',
   }),
   otlpProtocol: required({
     name: 'OTEL_EXPORTER_OTLP_PROTOCOL',
     fallback: 'http/json',
-    takes: 'http/json, which every collector takes on the port of OTLP over HTTP (4318)',
+    expected: 'http/json, which collectors accept on the OTLP/HTTP port (4318)',
     parse: (value: string) => (value.toLowerCase() === 'http/json' ? ('http/json' as const) : undefined),
-    meaning: 'How traces and metrics are sent.',
+    meaning: 'The protocol for exporting traces and metrics.',
   }),
   otlpHeaders: optional({
     name: 'OTEL_EXPORTER_OTLP_HEADERS',
     ...headers,
-    meaning: 'Headers for the receiver, such as its credential.',
+    meaning: 'Headers sent with every export, such as credentials.',
   }),
   otlpTracesHeaders: optional({
     name: 'OTEL_EXPORTER_OTLP_TRACES_HEADERS',
     ...headers,
-    meaning: 'Further headers for traces.',
+    meaning: 'Additional headers for traces.',
   }),
   otlpMetricsHeaders: optional({
     name: 'OTEL_EXPORTER_OTLP_METRICS_HEADERS',
     ...headers,
-    meaning: 'Further headers for metrics.',
+    meaning: 'Additional headers for metrics.',
   }),
   tracesExporter: required({
     name: 'OTEL_TRACES_EXPORTER',
     fallback: 'otlp',
     ...exporter,
-    meaning: 'Whether traces are sent when there is an endpoint.',
+    meaning: 'Whether to export traces when an endpoint is set.',
   }),
   tracesSampler: required({
     name: 'OTEL_TRACES_SAMPLER',
     fallback: 'parentbased_always_on',
-    takes: samplers.join(', '),
+    expected: samplers.join(', '),
     parse: (value: string): TracesSampler | undefined => samplers.find((sampler) => sampler === value.toLowerCase()),
-    meaning: 'Which traces are recorded. The parentbased ones follow the decision of the caller.',
+    meaning: "The trace sampler. The parentbased samplers follow the caller's sampling decision.",
   }),
   tracesSamplerArg: required({
     name: 'OTEL_TRACES_SAMPLER_ARG',
     fallback: '1',
-    takes: 'a number from 0 to 1',
+    expected: 'a number from 0 to 1',
     parse: (value: string) =>
       /^(?:0?\.\d{1,12}|[01](?:\.0{1,12})?|0\.\d{1,12})$/.test(value) ? Number(value) : undefined,
-    meaning: 'The share for the traceidratio samplers: 0.01 is one in a hundred.',
+    meaning: 'The sampling ratio for the traceidratio samplers: 0.01 samples one trace in a hundred.',
   }),
   metricsExporter: required({
     name: 'OTEL_METRICS_EXPORTER',
     fallback: 'none',
     ...exporter,
-    meaning: 'Whether the series of /metrics are also sent to the endpoint.',
+    meaning: 'Whether to also push the series of /metrics to the endpoint.',
   }),
   metricExportIntervalMs: required({
     name: 'OTEL_METRIC_EXPORT_INTERVAL',
     fallback: '60000',
-    takes: 'milliseconds from 100 to 3600000, or a duration such as 30s',
+    expected: 'milliseconds from 100 to 3600000, or a duration such as 30s',
     parse: (value: string) => duration(100, 3_600_000, '').parse(/^\d+$/.test(value) ? `${value}ms` : value),
-    meaning: 'How often metrics are sent.',
+    meaning: 'The interval between metric exports.',
   }),
   serviceName: optional({
     name: 'OTEL_SERVICE_NAME',
-    ...text('1 to 255 visible characters', /^[\x20-\x7e]{1,255}$/),
-    meaning: 'Service name in traces and metrics; by default that of OTEL_RESOURCE_ATTRIBUTES, or `config-guardian`.',
+    ...text('1 to 255 printable ASCII characters', /^[\x20-\x7e]{1,255}$/),
+    meaning:
+      'The service name in traces and metrics. Defaults to the one in OTEL_RESOURCE_ATTRIBUTES, or to `config-guardian`.',
   }),
   resourceAttributes: optional({
     name: 'OTEL_RESOURCE_ATTRIBUTES',
-    takes: headers.takes,
+    expected: headers.expected,
     parse: parseHeaders,
-    meaning: 'Further attributes of traces and metrics, such as deployment.environment=production.',
+    meaning: 'Additional resource attributes for traces and metrics, such as deployment.environment=production.',
   }),
 } as const;
 

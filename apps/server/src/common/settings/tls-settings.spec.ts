@@ -1,21 +1,24 @@
 import { anAuthority } from '../../../../../libs/raft-node/test/a-certificate';
 import { parseEnvironment } from './env';
 
-const { issue, ca } = anAuthority('those who ask');
+const { issue, ca } = anAuthority('clients');
 const [{ cert, key }, other] = [issue('127.0.0.1'), issue('127.0.0.1')];
 const broken = ca.replace(/\n.*\n/, '\nAAAA\n');
 
-describe('the settings of HTTPS', () => {
+describe('HTTPS settings', () => {
   it.each<[Record<string, string>, RegExp]>([
-    [{ TLS_CERT: cert }, /^TLS_KEY: got no value beside TLS_CERT/],
-    [{ TLS_KEY: key }, /^TLS_CERT: got no value beside TLS_KEY/],
-    [{ TLS_CERT: cert, TLS_KEY: other.key }, /^TLS_CERT: got what cannot be used/],
+    [{ TLS_CERT: cert }, /^TLS_KEY: got no value, but TLS_CERT is set/],
+    [{ TLS_KEY: key }, /^TLS_CERT: got no value, but TLS_KEY is set/],
+    [{ TLS_CERT: cert, TLS_KEY: other.key }, /^TLS_CERT: got an unusable value/],
     [{ TLS_CERT: '/nowhere/cert.pem', TLS_KEY: key }, /^TLS_CERT: got /],
     [{ ADMIN_TLS_CA: ca }, /^ADMIN_TLS_CA: got a value without TLS_CERT/],
-    [{ TLS_CERT: cert, TLS_KEY: key, ADMIN_TLS_CA: ca, READ_WORKERS: '2' }, /^ADMIN_TLS_CA: got a value beside READ_/],
-    [{ TLS_CERT: cert, TLS_KEY: key, ADMIN_TLS_CA: broken }, /^ADMIN_TLS_CA: got what cannot be used/],
+    [
+      { TLS_CERT: cert, TLS_KEY: key, ADMIN_TLS_CA: ca, READ_WORKERS: '2' },
+      /^ADMIN_TLS_CA: got a value, but READ_WORKERS is set/,
+    ],
+    [{ TLS_CERT: cert, TLS_KEY: key, ADMIN_TLS_CA: broken }, /^ADMIN_TLS_CA: got an unusable value/],
     [{ REQUIRE_HTTPS: 'true' }, /^REQUIRE_HTTPS: got "true" without TLS_CERT or TRUST_PROXY/],
-  ])('refuse %#', (variables, message) => {
+  ])('reject invalid combination %#', (variables, message) => {
     expect(() => parseEnvironment(variables)).toThrow(message);
     try {
       parseEnvironment(variables);
@@ -24,7 +27,7 @@ describe('the settings of HTTPS', () => {
     }
   });
 
-  it('take a pair that fits', () => {
+  it('accept a matching certificate and key', () => {
     expect(parseEnvironment({ TLS_CERT: cert, TLS_KEY: key, REQUIRE_HTTPS: 'true' }).tlsCert?.text).toBe(cert);
   });
 });
@@ -36,11 +39,11 @@ describe('TRUST_PROXY', () => {
     ['true', 1],
     ['2', 2],
     ['10.0.0.0/8, loopback,::1', ['10.0.0.0/8', 'loopback', '::1']],
-  ])('%s is understood', (value, understood) => {
+  ])('accepts %s', (value, understood) => {
     expect(parseEnvironment({ TRUST_PROXY: value }).trustProxy).toEqual(understood);
   });
 
-  it.each(['yes', '-1', '10.0.0.0/33', 'proxy.example.com', '10.0.0.1/', '10.0.0.1,,'])('%s is refused', (value) => {
+  it.each(['yes', '-1', '10.0.0.0/33', 'proxy.example.com', '10.0.0.1/', '10.0.0.1,,'])('rejects %s', (value) => {
     expect(() => parseEnvironment({ TRUST_PROXY: value })).toThrow(/^TRUST_PROXY: got /);
   });
 });

@@ -1,6 +1,6 @@
 import { isIP } from 'node:net';
 
-/** The proxies whose headers Express believes: none, the nearest N, or those with these addresses. */
+/** The proxies whose headers Express trusts: none, the nearest N, or those with these addresses. */
 export type TrustProxy = false | number | readonly string[];
 
 const ranges: ReadonlySet<string> = new Set(['loopback', 'linklocal', 'uniquelocal']);

@@ -1,7 +1,7 @@
 import { parseUrl } from './cluster-settings';
 import { optional } from './setting';
 
-/** Normalised as by `URL`, without brackets, to compare them with the host of a webhook. */
+/** Normalizes hosts as `URL` does, without IPv6 brackets, so that they can be compared with a webhook's host. */
 function parseHosts(value: string): readonly string[] | undefined {
   const hosts = value.split(',').map((text) => {
     const host = text.trim().replace(/^\[(.*)\]$/, '$1');
@@ -15,16 +15,17 @@ function parseHosts(value: string): readonly string[] | undefined {
 export const webhookSettings = {
   publicUrl: optional({
     name: 'PUBLIC_URL',
-    takes: 'a URL such as https://config.example.com, without a query',
+    expected: 'a URL such as https://config.example.com, without a query',
     parse: parseUrl,
     meaning:
-      'Where people open the console, without /console: messages of webhooks link there, and OIDC_ISSUER sends people back there. The same on all members.',
+      'The URL at which users reach the console, without /console. Used for links in webhook messages and for ' +
+      'the SSO redirect. Must be the same on all nodes.',
   }),
   webhookAllowedHosts: optional({
     name: 'WEBHOOK_ALLOWED_HOSTS',
-    takes: 'a comma list of host names and addresses, without ports',
+    expected: 'a comma-separated list of host names and IP addresses, without ports',
     parse: parseHosts,
     meaning:
-      'Receivers of webhooks that may have private addresses, and may be called over http. All others are called over https, at public addresses.',
+      'Webhook receivers that may have private addresses and use plain HTTP. All others must use HTTPS and public addresses.',
   }),
 } as const;

@@ -1,7 +1,7 @@
 import { Rejected } from '../problems/rejected';
 import { JobStarved, PoolClosed, PoolFull } from './worker-pool';
 
-/** Translates the errors of a `WorkerPool` that has no capacity or time into a rejection; returns others unchanged. */
+/** Converts a `WorkerPool`'s overload and shutdown errors into rejections. Returns other errors unchanged. */
 export function refusalOfPool(error: unknown): unknown {
   if (error instanceof PoolFull || error instanceof JobStarved)
     return new Rejected('overloaded', { detail: error.message, retryAfterSeconds: 1 });

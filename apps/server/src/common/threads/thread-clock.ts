@@ -1,6 +1,6 @@
 import { closeSync, openSync, readlinkSync, readSync } from 'node:fs';
 
-/** The system's id of the calling thread; null without /proc. */
+/** Returns the operating system's ID for the calling thread, or null without /proc. */
 export function systemThreadId(): number | null {
   try {
     return Number(/\/task\/(\d+)$/.exec(readlinkSync('/proc/thread-self'))?.[1] ?? Number.NaN) || null;
@@ -10,8 +10,8 @@ export function systemThreadId(): number | null {
 }
 
 /**
- * The CPU time of a thread of this process in milliseconds, which stands still while the machine is busy with others.
- * Without /proc it is that of the whole process, which is never too little.
+ * Measures a thread's CPU time, which does not advance while other processes have the CPU. Without /proc it falls back
+ * to the whole process's CPU time, which can only overestimate.
  */
 export class ThreadClock {
   readonly #file: number | undefined;
@@ -23,11 +23,11 @@ export class ThreadClock {
 
   get computedMs(): number {
     try {
-      // The first number is the CPU time in nanoseconds (Documentation/scheduler/sched-stats.rst of Linux).
+      // The first number is the CPU time in nanoseconds (see Linux's Documentation/scheduler/sched-stats.rst).
       if (this.#file !== undefined)
         return Number.parseInt(this.#text.toString('latin1', 0, readSync(this.#file, this.#text, 0, 64, 0)), 10) / 1e6;
     } catch {
-      // The thread has ended; whoever waits for it hears of that.
+      // The thread has exited. The pool handles that through its `exit` event.
     }
     const { user, system } = process.cpuUsage();
     return (user + system) / 1000;

@@ -1,14 +1,14 @@
 import { parentPort } from 'node:worker_threads';
 import { systemThreadId } from './thread-clock';
 
-/** Messages from a thread of a `WorkerPool`. */
+/** Messages from a `WorkerPool` thread. */
 export type ThreadMessage<Reply> =
   | { readonly kind: 'ready'; readonly threadId: number | null }
-  /** The next phase of the job begins, with a time limit of its own. */
+  /** The job enters its next phase, which has its own time limit. */
   | { readonly kind: 'next-phase' }
   | { readonly kind: 'reply'; readonly reply: Reply };
 
-/** Runs in the thread: answers one request after the other. An error ends the thread and fails the job. */
+/** Runs in the worker thread and handles requests one at a time. An error terminates the thread and fails the job. */
 export function answerRequests<Request, Reply>(
   answer: (request: Request, nextPhase: () => void) => Promise<Reply> | Reply,
 ): void {

@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 /**
- * The entry of a thread: the compiled file `<name>.js` in the directory or, when run from source, a loader that
- * compiles TypeScript.
+ * Returns a worker's entry point: the compiled `<name>.js` or, when running from source, a loader that compiles
+ * TypeScript.
  */
 export function workerEntry(directory: string, name: string): { source: string; eval: boolean } {
   if (__filename.endsWith('.js')) return { source: join(directory, `${name}.js`), eval: false };
@@ -16,7 +16,7 @@ interface SwcOptions {
   readonly jsc: object;
 }
 
-/** Only tests and tools run from source; the loader is text because a thread starts from plain JavaScript. */
+/** Only tests and tools run from source. The loader is a string because a worker must start from plain JavaScript. */
 function typeScriptLoader(file: string): string {
   const root = join(__dirname, '../../../../..');
   const {

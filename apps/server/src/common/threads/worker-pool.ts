@@ -3,8 +3,8 @@ import { ThreadClock } from './thread-clock';
 import type { ThreadMessage } from './thread-messages';
 
 /**
- * Node ends a thread that is out of memory as long as V8 then needs less than 16 MiB more. With a larger young generation V8
- * may need more, and ends the whole process.
+ * Node can terminate an out-of-memory thread only if V8 needs less than 16 MiB of extra heap to do so. With a larger
+ * young generation V8 may need more, and aborts the whole process.
  */
 const youngHeapMb = 12;
 
@@ -12,20 +12,20 @@ export interface WorkerPoolOptions {
   /** A module for `Worker`: a file, or source text with `eval`. */
   readonly entry: { readonly source: string; readonly eval: boolean };
   readonly size: number;
-  /** The longest time on a thread, however busy the machine is. Waiting for a thread does not count. */
+  /** The maximum wall-clock time of a job, however busy the machine is. Time in the queue does not count. */
   readonly wallLimitMs: number;
   readonly maxWaiting: number;
   readonly maxHeapMb: number;
 }
 
-/** The job exceeded its CPU time or memory, and its thread was ended. */
+/** The job exceeded its CPU time or memory limit, and its thread was terminated. */
 export class JobCutOff extends Error {
   constructor(readonly reason: string) {
     super(reason);
   }
 }
 
-/** The machine was too busy to do the job in time, and its thread was ended. The result is unknown. */
+/** The machine was too busy to finish the job in time, and its thread was terminated. The result is unknown. */
 export class JobStarved extends Error {}
 
 export class PoolFull extends Error {}
@@ -33,9 +33,9 @@ export class PoolClosed extends Error {}
 
 interface Job<Request, Reply> {
   readonly request: Request;
-  /** Once a job was cut off, all jobs of its group are suspects; see `takeNext`. */
+  /** Once a job exceeds its limits, all jobs in its group become suspects; see `takeNext`. */
   readonly group: string | null;
-  /** How long the thread may compute in each phase of the job. */
+  /** The CPU time limit for each phase of the job. */
   readonly limitsMs: readonly number[];
   readonly resolve: (reply: Reply) => void;
   readonly reject: (error: Error) => void;
@@ -43,12 +43,12 @@ interface Job<Request, Reply> {
 
 interface Seat<Request, Reply> {
   readonly worker: Worker;
-  /** Once the thread is ready. */
+  /** Set once the thread is ready. */
   clock: ThreadClock | undefined;
   job: Job<Request, Reply> | undefined;
   startedAt: number;
   phase: number;
-  /** The time of `clock` when the phase began. */
+  /** The CPU time at which the phase began. */
   phaseFrom: number;
   timer: NodeJS.Timeout | undefined;
 }
@@ -57,23 +57,26 @@ const maxSuspects = 1000;
 const shortestWaitMs = 10;
 
 /**
- * Runs jobs on threads that can be ended. A thread has one job at a time and the others wait here, so ending a thread
- * affects only its own job. Threads start on demand and do not keep the process alive.
+ * Runs jobs on worker threads with CPU time and memory limits. Each thread runs one job at a time while the rest queue
+ * here, so terminating a thread affects only its own job. Threads start on demand and do not keep the process alive.
  */
 export class WorkerPool<Request, Reply> {
   private readonly seats = new Set<Seat<Request, Reply>>();
   private readonly waiting: Job<Request, Reply>[] = [];
-  /** Groups with a job that was cut off. If there are two threads or more, these groups never get the last one. */
+  /**
+   * Groups with a job that exceeded its limits. In a pool of two or more threads, one thread is always kept free of
+   * their jobs.
+   */
   private readonly suspects = new Set<string>();
   private isClosed = false;
 
   constructor(private readonly options: WorkerPoolOptions) {}
 
-  /** `limitsMs`: the CPU time for each phase of the job. */
+  /** `limitsMs` is the CPU time limit for each phase of the job. */
   run(request: Request, limitsMs: readonly number[], group: string | null = null): Promise<Reply> {
     if (this.isClosed) return Promise.reject(stoppingError());
     if (this.waiting.length >= this.options.maxWaiting)
-      return Promise.reject(new PoolFull('Too many tasks of this kind are waiting.'));
+      return Promise.reject(new PoolFull('Too many tasks of this kind are queued.'));
     return new Promise((resolve, reject) => {
       this.waiting.push({ request, group, limitsMs, resolve, reject });
       this.dispatch();
@@ -133,10 +136,10 @@ export class WorkerPool<Request, Reply> {
     }
   }
 
-  /** The machine could not start another thread, so the existing ones do the work. */
+  /** No new thread could be started. Existing threads take over the queue; if there are none, the queued jobs fail. */
   private goOnWithoutIt(): void {
     if (this.seats.size > 0) return;
-    const error = new PoolFull('The machine has no room for another thread.');
+    const error = new PoolFull('The machine does not have the resources to start another thread.');
     for (const job of this.waiting.splice(0)) job.reject(error);
   }
 
@@ -157,7 +160,7 @@ export class WorkerPool<Request, Reply> {
     worker.on('error', (error: NodeJS.ErrnoException) => this.lose(seat, error));
     worker.on('exit', () => {
       seat.clock?.close();
-      this.lose(seat, new Error('the thread ended'));
+      this.lose(seat, new Error('the worker thread exited'));
     });
   }
 
@@ -184,7 +187,7 @@ export class WorkerPool<Request, Reply> {
 
   private enforceLimitsAfter(seat: Seat<Request, Reply>, job: Job<Request, Reply>, delayMs: number): void {
     clearTimeout(seat.timer);
-    // If the main thread was busy, the answer may have arrived already, so it is handled first.
+    // If the main thread was busy, the reply may already be waiting, so let it be handled first.
     seat.timer = setTimeout(() => {
       const { phase } = seat;
       setImmediate(() => {
@@ -198,8 +201,9 @@ export class WorkerPool<Request, Reply> {
     const limitMs = job.limitsMs[seat.phase] ?? 0;
     const leftMs = limitMs - ((seat.clock?.computedMs ?? 0) - seat.phaseFrom);
     const wallLeftMs = this.wallLeftMs(seat);
-    if (leftMs <= 0) this.cutOff(seat, `it needed more than ${limitMs} ms of computing`);
-    else if (wallLeftMs <= 0) this.end(seat, new JobStarved(`The machine is busy: ${wallLimitMs} ms were not enough.`));
+    if (leftMs <= 0) this.cutOff(seat, `it exceeded ${limitMs} ms of CPU time`);
+    else if (wallLeftMs <= 0)
+      this.end(seat, new JobStarved(`The machine is too busy: the task did not finish within ${wallLimitMs} ms.`));
     else this.enforceLimitsAfter(seat, job, Math.max(shortestWaitMs, Math.min(leftMs, wallLeftMs)));
   }
 
@@ -216,15 +220,15 @@ export class WorkerPool<Request, Reply> {
     this.dispatch();
   }
 
-  /** The thread ended by itself: out of memory, or because of a bug. */
+  /** The thread exited on its own, because it ran out of memory or hit a bug. */
   private lose(seat: Seat<Request, Reply>, error: NodeJS.ErrnoException): void {
     if (!this.seats.has(seat)) return;
     if (error.code === 'ERR_WORKER_OUT_OF_MEMORY')
-      return this.cutOff(seat, `it needed more than ${this.options.maxHeapMb} MB`);
+      return this.cutOff(seat, `it exceeded ${this.options.maxHeapMb} MB of memory`);
     this.seats.delete(seat);
     this.settle(seat, (job) => job.reject(error));
     if (error.code === 'ERR_WORKER_INIT_FAILED') return this.goOnWithoutIt();
-    // Without this, a thread that cannot start would be started again and again.
+    // Otherwise a thread that fails at startup would be restarted forever.
     if (!seat.clock) for (const job of this.waiting.splice(0)) job.reject(error);
     this.dispatch();
   }
@@ -243,4 +247,4 @@ export class WorkerPool<Request, Reply> {
   }
 }
 
-const stoppingError = (): PoolClosed => new PoolClosed('The node is stopping.');
+const stoppingError = (): PoolClosed => new PoolClosed('The node is shutting down.');

@@ -16,7 +16,7 @@ const forPeers = ({ cert, key, ca }: ReturnType<typeof peers.issue>, authorities
 const forClients = ({ cert, key }: ReturnType<typeof peers.issue>) =>
   parseEnvironment({ TLS_CERT: cert, TLS_KEY: key });
 
-/** The errors that a node logs of its certificates when it starts. */
+/** Returns the certificate errors that a node logs at startup. */
 function told(environment: ReturnType<typeof parseEnvironment>): readonly string[] {
   const errors: string[] = [];
   const logger = { info: () => undefined, error: (text: string) => errors.push(text) } as unknown as PinoLogger;
@@ -26,29 +26,29 @@ function told(environment: ReturnType<typeof parseEnvironment>): readonly string
   return errors;
 }
 
-describe('the certificates at the start of a node', () => {
+describe('certificates at startup', () => {
   it.each([
-    ['expired', expired, 'expired on 2021-01-01T00:00:00.000Z'],
-    ['is for later', early, 'is not valid before 2098-01-01T00:00:00.000Z'],
-  ])('refuse it when the one for peers %s, and are an error when the one for clients is', (_, time, says) => {
+    ['has expired', expired, 'expired on 2021-01-01T00:00:00.000Z'],
+    ['is not yet valid', early, 'is not valid before 2098-01-01T00:00:00.000Z'],
+  ])('abort startup if the peer certificate %s, and log an error for the API certificate', (_, time, says) => {
     expect(() => requireTimelyCertificate(forPeers(peers.issue(host, time)))).toThrow(
-      `RAFT_TLS_CERT: got a certificate that ${says}; it takes one that is valid now`,
+      `RAFT_TLS_CERT: got a certificate that ${says}; expected a currently valid certificate`,
     );
     expect(told(forClients(peers.issue(host, time)))).toEqual([
       expect.stringContaining(`TLS_CERT: the certificate ${says}`),
     ]);
   });
 
-  it('are an error when no authority of the peers signed their certificate', () => {
+  it('log an error if the peer certificate is not signed by a configured CA', () => {
     const own = peers.issue(host);
-    expect(told(forPeers(own, others.ca))).toEqual([
-      expect.stringMatching(/^RAFT_TLS_CA: none of its authorities signed/),
-    ]);
+    expect(told(forPeers(own, others.ca))).toEqual([expect.stringMatching(/^RAFT_TLS_CA: none of these CAs signed/)]);
     expect(told(forPeers(own, others.ca + own.ca))).toEqual([]);
   });
 
-  it('say that a key is of another certificate', () => {
+  it('report a key that does not match its certificate', () => {
     const { cert } = peers.issue(host);
-    expect(() => forClients({ ...peers.issue(host), cert })).toThrow(/^TLS_CERT: .*the key is of another certificate/);
+    expect(() => forClients({ ...peers.issue(host), cert })).toThrow(
+      /^TLS_CERT: .*the key does not match the certificate/,
+    );
   });
 });

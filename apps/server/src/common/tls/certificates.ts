@@ -8,13 +8,16 @@ import { WrongSetting } from '../settings/setting';
 import { isSignedBy } from './key-pair';
 import { ReloadedKeyPair } from './reloaded-key-pair';
 
-/** For the start of a node: no member would connect with it. Commands on its data need no connection. */
+/**
+ * Checked only when starting a node, because no peer would connect to it. Offline commands need no valid certificate.
+ */
 export function requireTimelyCertificate({ raftTlsCert: cert }: Pick<Environment, 'raftTlsCert'>): void {
   const untimely = cert && untimelyCertificate(cert.text);
-  if (untimely) throw new WrongSetting('RAFT_TLS_CERT', `a certificate that ${untimely}`, 'one that is valid now');
+  if (untimely)
+    throw new WrongSetting('RAFT_TLS_CERT', `a certificate that ${untimely}`, 'a currently valid certificate');
 }
 
-/** The certificates of this node for clients and for peers, if it has any. */
+/** This node's API and peer certificates, if configured. */
 @Injectable()
 export class Certificates implements OnApplicationBootstrap, OnModuleDestroy {
   readonly api: ReloadedKeyPair | undefined;
@@ -49,17 +52,17 @@ export class Certificates implements OnApplicationBootstrap, OnModuleDestroy {
     this.peers?.stop();
   }
 
-  /** What keeps others from connecting, but not this node from working. */
+  /** Logs problems that stop others from connecting, but do not stop this node from running. */
   #tellFaults(): void {
     const untimely = this.api && untimelyCertificate(this.api.current.cert);
     if (untimely !== undefined)
       this.logger.error(
-        `TLS_CERT: the certificate ${untimely}, so clients refuse it; replace the files, without a restart`,
+        `TLS_CERT: the certificate ${untimely}, so clients will reject it; replace the files (no restart needed)`,
       );
     const { cert, ca } = this.peers?.current ?? {};
     if (cert !== undefined && ca !== undefined && !isSignedBy(cert, ca))
       this.logger.error(
-        'RAFT_TLS_CA: none of its authorities signed RAFT_TLS_CERT, so members with the same authorities refuse this node',
+        'RAFT_TLS_CA: none of these CAs signed RAFT_TLS_CERT, so nodes that use the same CAs will reject this node',
       );
   }
 }

@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 import { createSecureContext } from 'node:tls';
 
-/** PEM texts; `ca` if the other side needs a certificate too. */
+/** PEM text. `ca` is set if the peer must present a certificate too. */
 export interface KeyPair {
   readonly cert: string;
   readonly key: string;
@@ -13,31 +13,33 @@ const certificate = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g
 const datesOf = (chain: string, date: 'validFrom' | 'validTo'): readonly number[] =>
   (chain.match(certificate) ?? []).map((text) => Date.parse(new X509Certificate(text)[date]));
 
-/** The time at which the first certificate of a chain expires, in milliseconds since the epoch. */
+/** Returns the earliest expiry time in a chain, in milliseconds since the epoch. */
 export const expiryOf = (chain: string): number => Math.min(...datesOf(chain, 'validTo'));
 
-/** Why the chain is not valid at this moment; undefined when it is. */
+/** Returns why the chain is not currently valid, or undefined if it is. */
 export function untimelinessOf(chain: string): string | undefined {
   if (expiryOf(chain) <= Date.now()) return 'the certificate has expired';
   const beginning = Math.max(...datesOf(chain, 'validFrom'));
-  return beginning > Date.now() ? `the certificate is not good before ${new Date(beginning).toISOString()}` : undefined;
+  return beginning > Date.now()
+    ? `the certificate is not valid before ${new Date(beginning).toISOString()}`
+    : undefined;
 }
 
-/** Why the key pair cannot be used; undefined when it can. The text contains none of its bytes. */
+/** Returns why the key pair is unusable, or undefined if it is usable. The message never contains key material. */
 export function faultOf({ cert, key, ca }: KeyPair): string | undefined {
-  // OpenSSL ignores an empty key, and would then fail each handshake.
-  if (key.trim() === '') return 'there is no key';
+  // OpenSSL ignores an empty key, and would then fail every handshake.
+  if (key.trim() === '') return 'the key is empty';
   try {
-    // OpenSSL compares the key with the certificate.
+    // OpenSSL checks that the key matches the certificate.
     createSecureContext({ cert, key, ...(ca !== undefined && { ca }) });
-    return [cert, ca ?? cert].every(isWhole) ? undefined : 'it holds no certificate, or half of one';
+    return [cert, ca ?? cert].every(isWhole) ? undefined : 'a certificate is missing or truncated';
   } catch (error) {
     const message = (error as Error).message.split('\n')[0];
-    return message?.includes('key values mismatch') ? 'the key is of another certificate' : message;
+    return message?.includes('key values mismatch') ? 'the key does not match the certificate' : message;
   }
 }
 
-/** Whether one of these authorities signed a certificate of the chain, or is it. */
+/** Whether a certificate in the chain is one of these CAs, or was signed by one. */
 export function isSignedBy(chain: string, authorities: string): boolean {
   const [signed, signers] = [chain, authorities].map((text) =>
     (text.match(certificate) ?? []).map((one) => new X509Certificate(one)),
@@ -50,7 +52,7 @@ export function isSignedBy(chain: string, authorities: string): boolean {
   );
 }
 
-/** Whether all certificates can be read. OpenSSL ignores those after the first unreadable one. */
+/** Whether every certificate in the chain can be parsed. OpenSSL silently stops at the first one that cannot. */
 export const isWhole = (chain: string): boolean =>
   Number.isFinite(expiryOf(chain)) &&
   chain.split('-----BEGIN CERTIFICATE').length - 1 === chain.match(certificate)?.length;

@@ -10,7 +10,7 @@ const authority = anAuthority('the cluster');
 const host = '127.0.0.1';
 const half = (text: string): string => text.slice(0, text.length / 2);
 
-describe('a certificate with its key in files', () => {
+describe('ReloadingKeyPair', () => {
   const first = authority.issue(host);
   const next = authority.issue(host);
   let directory: string;
@@ -45,7 +45,7 @@ describe('a certificate with its key in files', () => {
     rmSync(directory, { recursive: true });
   });
 
-  it('is taken when it is replaced, and nothing is told while it is the same', async () => {
+  it('loads a replaced certificate, and logs nothing while it is unchanged', async () => {
     await reloaded.reload();
     expect([told, used]).toEqual([[], []]);
     putAll(authority.issue(host, { until: '20980101000000Z' }));
@@ -53,10 +53,10 @@ describe('a certificate with its key in files', () => {
     expect(used).toHaveLength(1);
     expect(reloaded.current).toBe(used[0]);
     expect(reloaded.expiresAt).toBe(Date.parse('2098-01-01T00:00:00Z'));
-    expect(told).toEqual(['info RAFT_TLS_CERT: a new certificate is used, good until 2098-01-01T00:00:00.000Z']);
+    expect(told).toEqual(['info RAFT_TLS_CERT: loaded a new certificate, valid until 2098-01-01T00:00:00.000Z']);
   });
 
-  it('is taken with another authority, and with two', async () => {
+  it('supports rotating the CA through a bundle of old and new', async () => {
     const other = anAuthority('the next one');
     put('ca', first.ca + other.ca);
     await reloaded.reload();
@@ -67,36 +67,38 @@ describe('a certificate with its key in files', () => {
 
   it.each<[string, Partial<KeyPair>]>([
     ['an expired certificate', authority.issue(host, { until: '20210101000000Z' })],
-    ['a certificate whose time is yet to come', authority.issue(host, { from: '20980101000000Z' })],
+    ['a certificate that is not yet valid', authority.issue(host, { from: '20980101000000Z' })],
     ['a certificate without its key', { cert: next.cert }],
     ['a key without its certificate', { key: next.key }],
     ['an empty certificate', { cert: '' }],
     ['an empty key', { key: '' }],
-    ['an empty authority', { ca: '' }],
-    ['a line end for a key', { key: '\n' }],
+    ['an empty CA', { ca: '' }],
+    ['a key that is only a newline', { key: '\n' }],
     ['half a certificate', { cert: half(next.cert), key: next.key }],
     ['half a key', { cert: next.cert, key: half(next.key) }],
-    ['half an authority', { ca: half(anAuthority('x').ca) }],
-    ['two authorities, of which one is cut off', { ca: first.ca + half(anAuthority('x').ca) }],
-    ['a chain that is cut off', { cert: first.cert + half(authority.ca) }],
-    ['something else', { cert: '{"no": "certificate"}', key: 'nor key' }],
-  ])('stays when it is replaced by %s, which is an error that is told once', async (_what, pair) => {
+    ['half a CA certificate', { ca: half(anAuthority('x').ca) }],
+    ['a CA bundle with a truncated certificate', { ca: first.ca + half(anAuthority('x').ca) }],
+    ['a truncated chain', { cert: first.cert + half(authority.ca) }],
+    ['data that is not PEM', { cert: '{"no": "certificate"}', key: 'nor key' }],
+  ])('keeps the current pair and logs one error when it is replaced by %s', async (_what, pair) => {
     const before = reloaded.current;
     putAll(pair);
     await reloaded.reload();
     await reloaded.reload();
     expect(reloaded.current).toBe(before);
     expect([used, reloaded.isRefused]).toEqual([[], true]);
-    expect(told).toEqual([expect.stringMatching(/^error RAFT_TLS_CERT: .+ cannot be used \(.+\); the old ones stay$/)]);
+    expect(told).toEqual([
+      expect.stringMatching(/^error RAFT_TLS_CERT: .+ cannot be used \(.+\); keeping the current ones$/),
+    ]);
     expect(told.join()).not.toMatch(/BEGIN|no": "cert/);
-    // Half of it was written, and here is the rest.
+    // Complete the partial update.
     putAll(next);
     await reloaded.reload();
     expect([reloaded.current, reloaded.isRefused]).toEqual([next, false]);
     expect(told[1]).toMatch(/^info /);
   });
 
-  it('is taken when its time has come', async () => {
+  it('loads a certificate once it becomes valid', async () => {
     const early = authority.issue(host, { from: '20980101000000Z' });
     putAll(early);
     await reloaded.reload();
@@ -107,7 +109,7 @@ describe('a certificate with its key in files', () => {
     expect([reloaded.current, reloaded.isRefused]).toEqual([early, false]);
   });
 
-  it('is as it was when the old files come back, and an error again when the bad ones do', async () => {
+  it('clears the error when the old files return, and logs it again when the bad ones do', async () => {
     for (const key of [next.key, first.key, next.key]) {
       put('key', key);
       await reloaded.reload();
@@ -117,7 +119,7 @@ describe('a certificate with its key in files', () => {
     expect(used).toEqual([]);
   });
 
-  it('waits for a file that is on its way, and is an error when it does not come', async () => {
+  it('tolerates a briefly missing file, and logs an error if it stays missing', async () => {
     unlinkSync(join(directory, 'key'));
     await reloaded.reload();
     await reloaded.reload();
@@ -126,13 +128,13 @@ describe('a certificate with its key in files', () => {
     await reloaded.reload();
     await reloaded.reload();
     expect(reloaded.isRefused).toBe(true);
-    expect(told).toEqual([expect.stringMatching(/^error .*\(ENOENT .*key\); the old ones stay$/)]);
+    expect(told).toEqual([expect.stringMatching(/^error .*\(ENOENT .*key\); keeping the current ones$/)]);
     put('key', first.key);
     await reloaded.reload();
     expect(reloaded.isRefused).toBe(false);
   });
 
-  it('is seen by itself', async () => {
+  it('detects changes automatically', async () => {
     reloaded.start();
     putAll(next);
     await eventually('the new pair is used', () => used.length > 0);

@@ -14,23 +14,23 @@ export interface ReloadLog {
   error(text: string): void;
 }
 
-/** Some file systems report no changes, and a watch ends with its directory. */
+/** Poll as well as watch: some file systems emit no events, and a watch ends when its directory is removed. */
 const pollMs = 10_000;
-/** Certificate and key are two files, written one after the other. */
+/** Debounce, because the certificate and key files are written one after the other. */
 const settleMs = 250;
 
 const trimLineBreaks = (text: string): string => text.replace(/[\r\n]+$/, '\n');
 
 /**
- * A certificate with its key, read again when one of its files changes. It watches the directories, because replacing a
- * file by a rename, or a link as in Kubernetes, changes the directory. If the new files cannot be used, it logs one
- * line and keeps the old ones.
+ * A certificate and key that are reloaded when their files change. It watches the parent directories, because a file
+ * may be replaced by a rename or, as in Kubernetes, a symlink swap. If the new files are unusable, it logs one error
+ * and keeps the current pair.
  */
 export class ReloadedKeyPair {
   readonly #listeners: ((pair: KeyPair) => void)[] = [];
   readonly #watchers: FSWatcher[] = [];
   #current: KeyPair;
-  /** The content of the files that was refused last, or the error if they could not be read. */
+  /** The most recently rejected file contents, or the error if the files could not be read. */
   #refused: KeyPair | string | undefined;
   #unreadableSince: number | undefined;
   #poll: NodeJS.Timeout | undefined;
@@ -59,7 +59,7 @@ export class ReloadedKeyPair {
     return expiryOf(this.#current.cert);
   }
 
-  /** Whether the files hold something that cannot be used. */
+  /** Whether the files on disk are currently unusable. */
   get isRefused(): boolean {
     return this.#refused !== undefined;
   }
@@ -87,22 +87,22 @@ export class ReloadedKeyPair {
     if (typeof found === 'string') return this.#miss(found);
     this.#unreadableSince = undefined;
     if (isDeepStrictEqual(found, this.#current)) return void (this.#refused = undefined);
-    // A certificate that is not valid yet is used at the first check after its start.
+    // A certificate that is not yet valid is loaded by the first check after it becomes valid.
     const fault = faultOf(found) ?? untimelinessOf(found.cert);
     if (fault !== undefined) return this.#refuse(found, fault);
     [this.#current, this.#refused] = [found, undefined];
     for (const listener of this.#listeners) listener(found);
-    this.logger.info(`${this.name}: a new certificate is used, good until ${new Date(this.expiresAt).toISOString()}`);
+    this.logger.info(`${this.name}: loaded a new certificate, valid until ${new Date(this.expiresAt).toISOString()}`);
   }
 
-  /** Logs once for each content. */
+  /** Logs only once for the same contents. */
   #refuse(found: KeyPair | string, fault: string): void {
     if (isDeepStrictEqual(found, this.#refused)) return;
     this.#refused = found;
-    this.logger.error(`${this.name}: the new certificate or key cannot be used (${fault}); the old ones stay`);
+    this.logger.error(`${this.name}: the new certificate or key cannot be used (${fault}); keeping the current ones`);
   }
 
-  /** A missing file may be about to be replaced, so it is an error only at the next check. */
+  /** A missing file may be about to be replaced, so it is an error only after a grace period. */
   #miss(fault: string): void {
     this.#unreadableSince ??= performance.now();
     if (performance.now() - this.#unreadableSince >= this.missingMs) this.#refuse(fault, fault);
@@ -132,7 +132,7 @@ export class ReloadedKeyPair {
       watcher.on('error', () => watcher.close());
       this.#watchers.push(watcher);
     } catch {
-      // No watches left on this machine, most of all: then it is polled.
+      // Usually the system is out of watches. Polling still covers the directory.
     }
   }
 }

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chosenBinaries } from './chosen-binaries';
 
-describe('the folder in POSTGRES_DIR', () => {
+describe('POSTGRES_DIR', () => {
   let folder = '';
   beforeEach(() => {
     folder = mkdtempSync(join(tmpdir(), 'chosen-'));
@@ -15,16 +15,20 @@ describe('the folder in POSTGRES_DIR', () => {
   const postgres = (script: string): void =>
     writeFileSync(join(folder, 'bin', 'postgres'), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
 
-  it('is taken if its PostgreSQL has our major version', async () => {
+  it('is accepted if it has the supported major version', async () => {
     postgres('echo "postgres (PostgreSQL) 18.6 (Debian 18.6-1)"');
     expect(await chosenBinaries(folder)).toBe(folder);
   });
 
   it.each([
-    ['has no server', undefined, /there is no .*\/bin\/postgres\. It takes the folder of a PostgreSQL 18/],
-    ['is another major version', 'echo "postgres (PostgreSQL) 17.9"', /is postgres \(PostgreSQL\) 17\.9\. It takes/],
-    ['does not run', 'echo "no libpq" >&2; exit 127', /does not run here: no libpq\. It takes/],
-  ])('is refused in words if it %s', async (_what, script, words) => {
+    ['has no server', undefined, /\/bin\/postgres does not exist\. Expected a PostgreSQL 18/],
+    [
+      'has a different major version',
+      'echo "postgres (PostgreSQL) 17.9"',
+      /is postgres \(PostgreSQL\) 17\.9\. Expected/,
+    ],
+    ['does not run', 'echo "no libpq" >&2; exit 127', /failed to run: no libpq\. Expected/],
+  ])('is rejected with an explanation if it %s', async (_what, script, words) => {
     if (script !== undefined) postgres(script);
     await expect(chosenBinaries(folder)).rejects.toThrow(words);
   });

@@ -6,19 +6,23 @@ import { EmbeddedPostgresError, messageOf } from './embedded-postgres.error';
 import { binariesIn } from './postgres-binaries';
 import { majorVersion } from './postgres-cluster';
 
-const takes = `It takes the folder of a PostgreSQL ${majorVersion} with its bin/postgres and bin/initdb, such as /usr/lib/postgresql/${majorVersion}.`;
+const takes =
+  `Expected a PostgreSQL ${majorVersion} installation with bin/postgres and bin/initdb, such as ` +
+  `/usr/lib/postgresql/${majorVersion}.`;
 
-/** The folder in `POSTGRES_DIR`, if the PostgreSQL in it opens our clusters. */
+/**
+ * Checks that `POSTGRES_DIR` holds a working PostgreSQL of the supported major version, and returns its absolute path.
+ */
 export async function chosenBinaries(path: string): Promise<string> {
   const directory = resolve(path);
   const { postgres, initdb } = binariesIn(directory);
   const missing = [postgres, initdb].find((program) => !existsSync(program));
   if (missing !== undefined)
-    throw new EmbeddedPostgresError('missing-binaries', `POSTGRES_DIR: there is no ${missing}. ${takes}`);
+    throw new EmbeddedPostgresError('missing-binaries', `POSTGRES_DIR: ${missing} does not exist. ${takes}`);
   const { stdout } = await promisify(execFile)(postgres, ['--version']).catch((error: unknown) => {
     throw new EmbeddedPostgresError(
       'cannot-execute',
-      `POSTGRES_DIR: ${postgres} does not run here: ${messageOf(error)}. ${takes}`,
+      `POSTGRES_DIR: ${postgres} failed to run: ${messageOf(error)}. ${takes}`,
       error,
     );
   });

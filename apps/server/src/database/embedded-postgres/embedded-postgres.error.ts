@@ -21,7 +21,7 @@ export class EmbeddedPostgresError extends Error {
   }
 }
 
-export const wayOut = 'or set DATABASE_URL to use a PostgreSQL of your own';
+export const wayOut = 'or set DATABASE_URL to use an external PostgreSQL';
 
 const writeFailures: Readonly<Record<string, string>> = {
   EACCES: 'permission denied',
@@ -32,12 +32,12 @@ const writeFailures: Readonly<Record<string, string>> = {
   ENOTDIR: 'part of the path is not a directory',
 };
 
-/** Checks the shape and not the class: errors of the file system may come from another realm. */
+/** Checks the shape rather than the class, because file system errors may come from another realm. */
 export function errorCode(error: unknown): string {
   return textOf(error, 'code');
 }
 
-/** The output of a failed command, or the message of the error. */
+/** Returns a failed command's stderr, or else the error message. */
 export function messageOf(error: unknown): string {
   return textOf(error, 'stderr').trim() || String(error);
 }
@@ -47,7 +47,7 @@ function textOf(error: unknown, property: string): string {
   return typeof value === 'string' ? value : '';
 }
 
-/** Runs work that writes to `directory`, and explains errors of the file system to the operator. */
+/** Runs work that writes to `directory`, and turns file system errors into advice for the operator. */
 export async function whileWriting<T>(directory: string, work: () => Promise<T>): Promise<T> {
   try {
     return await work();
@@ -55,7 +55,7 @@ export async function whileWriting<T>(directory: string, work: () => Promise<T>)
     const code = errorCode(error);
     const reason = writeFailures[code];
     if (reason === undefined) throw error;
-    const remedy = code === 'ENOSPC' || code === 'EDQUOT' ? 'Make room there' : 'Make it writable';
+    const remedy = code === 'ENOSPC' || code === 'EDQUOT' ? 'Free up space' : 'Make it writable';
     throw new EmbeddedPostgresError(
       'not-writable',
       `The embedded PostgreSQL cannot write to ${directory}: ${reason}. ${remedy}, choose another data directory, ${wayOut}.`,

@@ -17,16 +17,16 @@ import { putReplacedBack, removeReplaced, upgradeCluster } from './upgrade-clust
 import type { CopyDatabase } from './upgrade-cluster';
 
 export interface EmbeddedPostgresOptions {
-  /** Contains the cluster, the log and, unless its path would be too long, the socket. Created if missing. */
+  /** Holds the cluster, the server log and, unless the path would be too long, the socket. Created if missing. */
   readonly dataDirectory: string;
   readonly log: EmbeddedPostgresLog;
-  /** Server settings that replace the usual ones, as in `postgres -c name=value`. */
+  /** Overrides for server settings, as in `postgres -c name=value`. */
   readonly settings?: Readonly<Record<string, string>>;
-  /** Binaries other than the installed package's. */
+  /** Binaries to use instead of the installed package. */
   readonly binariesDirectory?: string;
-  /** Moves the database of an older major version into this one; without it a cluster of another version is refused. */
+  /** Upgrades a database from an older major version. Without it, a cluster of another version is rejected. */
   readonly copyDatabase?: CopyDatabase;
-  /** Cancels the start: stops what it has begun, and rejects. */
+  /** Cancels startup: stops whatever has been started, and rejects. */
   readonly signal?: AbortSignal;
 }
 
@@ -35,16 +35,19 @@ export interface EmbeddedPostgres {
    * For `pg`, libpq and psql. The server listens on a Unix socket only, in a directory that other users cannot enter.
    */
   readonly connectionUrl: string;
-  /** The same for clients that take no socket in a URL; `host` is the socket's directory. Valid over restarts. */
+  /**
+   * The same, for clients that do not accept a socket in a URL. `host` is the socket directory. Stays valid across
+   * restarts.
+   */
   readonly connectionOptions: ConnectionOptions;
-  /** The server's process, which changes with a restart; undefined while there is none. */
+  /** The server's PID, which changes on restart. Undefined while the server is down. */
   readonly processId: number | undefined;
   /**
-   * Calls back whenever the server ends without being asked to; it is being restarted then. Returns a function that
-   * unsubscribes.
+   * Calls back whenever the server exits unexpectedly; it is then restarted automatically. Returns an unsubscribe
+   * function.
    */
   onExit(callback: (exit: PostmasterExit) => void): () => void;
-  /** Ends the server and frees the directory. The server runs until this is called or the process is gone. */
+  /** Stops the server and unlocks the directory. The server runs until this is called or this process exits. */
   stop(): Promise<void>;
 }
 
@@ -64,8 +67,8 @@ export async function startEmbeddedPostgres(options: EmbeddedPostgresOptions): P
 }
 
 /**
- * PostgreSQL itself prevents two servers in a directory. This distinguishes the server of a living node from one that a
- * dead node left behind.
+ * PostgreSQL already prevents two servers in one directory. This lock distinguishes a running node's server from one
+ * left behind by a dead node.
  */
 async function lockDatabase(directory: string): Promise<() => void> {
   try {
@@ -106,7 +109,7 @@ async function startLocked(
     await ensureDatabase(connectionOptions);
     await removeReplaced(directory);
     await removeOlderCopies(directory, server.binaries).catch((error: unknown) =>
-      log('warn', `the programs of an earlier PostgreSQL in ${directory} cannot be removed: ${String(error)}`),
+      log('warn', `failed to remove old PostgreSQL binaries in ${directory}: ${String(error)}`),
     );
     signal?.throwIfAborted();
   } catch (error) {
@@ -116,7 +119,10 @@ async function startLocked(
   } finally {
     signal?.removeEventListener('abort', giveUp);
   }
-  log('info', `embedded PostgreSQL runs as ${server.account.name} (process ${supervised.processId}) in ${directory}`);
+  log(
+    'info',
+    `embedded PostgreSQL is running as ${server.account.name} (process ${supervised.processId}) in ${directory}`,
+  );
   let released: Promise<void> | undefined;
   return {
     connectionUrl: connectionUrl(connectionOptions),
@@ -129,11 +135,11 @@ async function startLocked(
   };
 }
 
-/** The real path, because a running server shows its working directory so. */
+/** Returns the real path, so that it can be compared with a running server's working directory. */
 async function ensureDirectory(path: string): Promise<string> {
   const root = process.geteuid?.() === 0;
   const made = await mkdir(path, { recursive: true, mode: 0o700 });
-  // If the node runs as root, the server has another user, who may pass through the directory but not list it.
+  // If the node runs as root, the server runs as another user, who needs to traverse the directory but not list it.
   if (made !== undefined) await chmod(path, root ? 0o711 : 0o700);
   return realpath(path);
 }

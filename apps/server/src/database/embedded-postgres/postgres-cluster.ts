@@ -11,7 +11,7 @@ export const majorVersion = '18';
 export const superuser = 'config_guardian';
 
 export interface ClusterOptions {
-  /** Whether the cluster must survive a crash of the machine. */
+  /** Whether the cluster must survive a machine crash. */
   readonly sync: boolean;
   /** Cancels initdb. */
   readonly signal?: AbortSignal;
@@ -20,8 +20,8 @@ export interface ClusterOptions {
 const draftPrefix = 'initialising-';
 
 /**
- * Creates the cluster if there is none. initdb works in another directory, which is renamed when it has finished and
- * synced, so an existing cluster is always complete. Leftovers of a killed initdb are deleted.
+ * Creates the cluster if there is none. initdb runs in a staging directory that is renamed once it is complete and
+ * synced, so an existing cluster is never partial. Leftovers from a killed initdb are deleted.
  */
 export async function ensureCluster(
   directory: string,
@@ -45,7 +45,7 @@ async function removeDrafts(directory: string): Promise<void> {
   }
 }
 
-/** The major version that created the cluster; undefined if there is none. */
+/** Returns the major version that created the cluster, or undefined if there is no cluster. */
 export async function clusterVersion(cluster: string): Promise<string | undefined> {
   try {
     return (await readFile(join(cluster, 'PG_VERSION'), 'utf8')).trim();
@@ -61,14 +61,15 @@ async function isCluster(cluster: string): Promise<boolean> {
   if (version !== undefined) {
     throw new EmbeddedPostgresError(
       'wrong-cluster',
-      `${cluster} was made by PostgreSQL ${version}, and this node brings PostgreSQL ${majorVersion}. Move it away (the node catches up from its log and its peers), ${wayOut}.`,
+      `${cluster} was created by PostgreSQL ${version}, but this node uses PostgreSQL ${majorVersion}. Move it ` +
+        `elsewhere (the node will catch up from its log and its peers), ${wayOut}.`,
     );
   }
   await rmdir(cluster).catch((error: unknown) => {
     if (errorCode(error) === 'ENOENT') return;
     throw new EmbeddedPostgresError(
       'wrong-cluster',
-      `${cluster} holds something other than a PostgreSQL cluster. Move it away, ${wayOut}.`,
+      `${cluster} contains something other than a PostgreSQL cluster. Move it elsewhere, ${wayOut}.`,
       error,
     );
   });
@@ -85,7 +86,7 @@ export async function initialise(
     `--username=${superuser}`,
     '--encoding=UTF8',
     '--locale=C',
-    '--auth-local=trust', // who reaches the socket could as well edit the files beside it
+    '--auth-local=trust', // Anyone who can reach the socket can also edit the data files.
     '--auth-host=reject',
     '--no-instructions',
     ...(sync ? [] : ['--no-sync']),
@@ -98,7 +99,7 @@ export async function initialise(
       throw new EmbeddedPostgresError('not-writable', fullDisk(dirname(draft)), error);
     throw new EmbeddedPostgresError(
       'init-failed',
-      `initdb could not make the cluster in ${draft}: ${messageOf(error)}`,
+      `initdb failed to create the cluster in ${draft}: ${messageOf(error)}`,
       error,
     );
   }

@@ -13,7 +13,7 @@ export const connectionUrl = ({ host, port, user, database }: ConnectionOptions)
 /** Creates the node's database in a new cluster, and checks that the server accepts connections. */
 export async function ensureDatabase(connection: ConnectionOptions): Promise<void> {
   const client = new Client({ ...connection, database: 'postgres', ssl: false });
-  client.on('error', () => undefined); // the query in progress rejects with the same error
+  client.on('error', () => undefined); // The in-flight query rejects with the same error.
   await client.connect();
   try {
     const found = await client.query('SELECT 1 FROM pg_database WHERE datname = $1', [connection.database]);

@@ -4,11 +4,11 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { EmbeddedPostgresError, errorCode } from './embedded-postgres.error';
 import { postgresProcessesOf } from './running-process';
 
-/** What a running server writes about itself: its process on the first line, its state on the eighth. */
+/** The contents of postmaster.pid: the server's PID is on the first line, and its state on the eighth. */
 export interface PostmasterFile {
   readonly processId: number;
   readonly ready: boolean;
-  /** Somebody has told it to end. */
+  /** The server has been asked to shut down. */
   readonly stopping: boolean;
 }
 
@@ -33,8 +33,8 @@ const killAfter = 70_000;
 const giveUpAfter = 80_000;
 
 /**
- * Ends the server that a dead node left behind. The caller has locked the directory, so no process on the cluster
- * belongs to a living node: it is a server that is shutting down, or backends whose postmaster was killed.
+ * Stops any server left behind by a dead node. The caller holds the directory lock, so no process on this cluster
+ * belongs to a running node: it is either a server that is shutting down, or backends whose postmaster was killed.
  */
 export async function seeOffPredecessor(
   cluster: string,
@@ -47,12 +47,12 @@ export async function seeOffPredecessor(
     const file = await readPostmasterFile(cluster);
     const remaining = postgresProcessesOf(cluster, file?.processId);
     if (remaining.length === 0) break;
-    if (first) report(`waiting for the previous PostgreSQL to end (process ${remaining.join(', ')})`);
+    if (first) report(`waiting for the previous PostgreSQL to exit (process ${remaining.join(', ')})`);
     const waited = performance.now() - began;
     if (waited > giveUpAfter) {
       throw new EmbeddedPostgresError(
         'in-use',
-        `PostgreSQL still runs on ${cluster} (process ${remaining.join(', ')}) and does not end. Stop it by hand.`,
+        `PostgreSQL is still running on ${cluster} (process ${remaining.join(', ')}) and will not exit. Stop it manually.`,
       );
     }
     for (const step of nextSignals(remaining, file?.processId, waited)) {
@@ -62,8 +62,7 @@ export async function seeOffPredecessor(
     }
     await wait(20, undefined, { signal });
   }
-  // PostgreSQL would mistake any process with that number for its own server, even a dead one that was not collected
-  // yet.
+  // PostgreSQL would mistake any process with that PID, even a zombie, for a running server.
   await rm(postmasterFilePath(cluster), { force: true });
 }
 
@@ -76,7 +75,7 @@ interface SignalStep {
 function nextSignals(remaining: readonly number[], postmaster: number | undefined, waited: number): SignalStep[] {
   const led = postmaster !== undefined && remaining.includes(postmaster);
   const signal: NodeJS.Signals = waited > killAfter ? 'SIGKILL' : waited > quitAfter || !led ? 'SIGQUIT' : 'SIGINT';
-  // A postmaster ends its backends itself; without one each is told.
+  // A postmaster stops its own backends. Without one, signal each backend.
   return (led ? [postmaster] : remaining).map((processId) => ({ key: `${processId} ${signal}`, processId, signal }));
 }
 

@@ -14,10 +14,10 @@ export interface PostmasterExit {
 }
 
 /**
- * The shell becomes the server. Before that, it starts a watchdog that reads a pipe from the node. A word on the pipe
- * means that the server has ended; the end of the pipe without a word means that the node is dead, and the watchdog
- * tells the server to shut down. The watchdog is no child of the postmaster, which must only have children that it
- * started itself, and it ignores the signals with which a service manager ends a whole group.
+ * A shell script that starts a watchdog and then execs the server. The watchdog reads a pipe from the node: a line
+ * means that the server has exited, while EOF without a line means that the node died, so the watchdog shuts the server
+ * down. It is double-forked, because the postmaster must have no children that it did not start, and it ignores the
+ * signals that a service manager sends to the whole process group.
  */
 const serverUnderWatchdog = `
 file=$1; shift
@@ -40,7 +40,7 @@ exec "$@" 3<&-
 const gentleStop = 60_000;
 const immediateStop = 10_000;
 
-/** One run of the server process, from its start to its end. */
+/** One run of the server process, from spawn to exit. */
 export class Postmaster {
   readonly processId: number;
   readonly exited: Promise<PostmasterExit>;
@@ -51,7 +51,7 @@ export class Postmaster {
     private readonly cluster: string,
   ) {
     this.processId = child.pid ?? -1;
-    child.stdin?.on('error', () => undefined); // nobody reads any more: the watchdog is gone
+    child.stdin?.on('error', () => undefined); // The watchdog has already exited.
     this.exited = new Promise((resolve) => {
       child.once('error', () => this.end(resolve, { code: null, signal: null }));
       child.once('exit', (code, signal) => this.end(resolve, { code, signal }));
@@ -79,7 +79,8 @@ export class Postmaster {
         ...switchTo(server.account),
         cwd: '/',
         env: serverEnvironment(),
-        // A session of its own: Ctrl-C is for the node, which stops the server when it no longer needs it.
+        // Use a separate session, so that Ctrl-C reaches only the node, which stops the server once it no longer needs
+        // it.
         detached: true,
         stdio: ['pipe', output, output],
       });
@@ -93,13 +94,13 @@ export class Postmaster {
     return !this.ended;
   }
 
-  /** Resolves true when the server takes connections, false when it ended instead. */
+  /** Resolves to true when the server accepts connections, or to false if it exits first. */
   async ready(timeout: number, signal: AbortSignal): Promise<boolean> {
     const began = performance.now();
     while (this.isRunning) {
       const file = await readPostmasterFile(this.cluster);
       if (file?.processId === this.processId && file.ready) {
-        // From here on the server does not keep the node's process from ending.
+        // From here on, the server does not keep the node's process alive.
         this.child.unref();
         return true;
       }
@@ -111,20 +112,20 @@ export class Postmaster {
     return false;
   }
 
-  /** Whether it has been told to end, by whomever. */
+  /** Whether the server has been asked to shut down, by this node or anyone else. */
   async isStopping(): Promise<boolean> {
     const file = await readPostmasterFile(this.cluster).catch(() => undefined);
     return this.isRunning && file?.processId === this.processId && file.stopping;
   }
 
-  /** Fast shutdown. */
+  /** Requests a fast shutdown. */
   endSessions(): void {
     this.child.kill('SIGINT');
   }
 
   /**
-   * Fast shutdown: ends all sessions and writes everything. After a minute, immediate shutdown, which leaves the rest
-   * to recovery.
+   * Tries a fast shutdown, which closes all sessions and flushes everything. After a minute, falls back to an immediate
+   * shutdown, which relies on crash recovery.
    */
   async stop(): Promise<void> {
     this.child.ref();
@@ -141,10 +142,10 @@ export class Postmaster {
   }
 
   private async endsWithin(milliseconds: number): Promise<boolean> {
-    const patience = new AbortController();
-    const late = wait(milliseconds, false, { signal: patience.signal }).catch(() => false);
+    const timer = new AbortController();
+    const late = wait(milliseconds, false, { signal: timer.signal }).catch(() => false);
     const ended = await Promise.race([this.exited.then(() => true), late]);
-    patience.abort();
+    timer.abort();
     return ended;
   }
 

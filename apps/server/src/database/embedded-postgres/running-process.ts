@@ -2,10 +2,10 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync, readdirSync, readlinkSync } from 'node:fs';
 import { basename } from 'node:path';
 
-/** A process as the operating system shows it. `birth` tells two processes apart that were given the same number. */
+/** A process as the operating system reports it. `startTime` distinguishes processes that reuse the same PID. */
 export interface RunningProcess {
   readonly birth: string;
-  /** Dead, but not yet collected by its parent: it does nothing, yet signals still reach it. */
+  /** Exited but not yet reaped by its parent, so signals to it still succeed. */
   readonly zombie: boolean;
 }
 
@@ -21,7 +21,7 @@ export function runningProcess(processId: number): RunningProcess | undefined {
 
 function fromProc(processId: number): RunningProcess | undefined {
   const stat = readFileSync(`/proc/${processId}/stat`, 'latin1');
-  // The command name stands in brackets and may itself hold brackets and spaces.
+  // The command name is in parentheses and may itself contain parentheses and spaces.
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
   const state = fields[0] ?? '';
   return { birth: `${bootId()}/${fields[19]}`, zombie: state === 'Z' || state === 'X' };
@@ -41,8 +41,8 @@ function bootId(): string {
 }
 
 /**
- * The living PostgreSQL processes of a cluster: the postmaster and its backends all work inside the cluster directory.
- * Elsewhere than on Linux only `postmaster`, the one named in the cluster's pid file, can be looked at.
+ * Returns a cluster's live PostgreSQL processes. The postmaster and its backends all use the cluster as their working
+ * directory. Outside Linux only `postmaster`, the PID from the cluster's pid file, can be checked.
  */
 export function postgresProcessesOf(cluster: string, postmaster: number | undefined): number[] {
   if (!onLinux) return postmaster !== undefined && runsOnCluster(postmaster, cluster) ? [postmaster] : [];
@@ -59,7 +59,7 @@ function worksIn(processId: number, cluster: string): boolean {
       basename(readlinkSync(`/proc/${processId}/exe`)).startsWith('postgres')
     );
   } catch {
-    return false; // gone meanwhile, or another user's
+    return false; // The process has exited or belongs to another user.
   }
 }
 

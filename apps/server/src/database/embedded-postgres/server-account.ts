@@ -7,12 +7,14 @@ import { EmbeddedPostgresError, errorCode, messageOf, wayOut } from './embedded-
 import { binariesIn, isOfPackage, linkLibraries, privateCopy } from './postgres-binaries';
 import type { PostgresBinaries } from './postgres-binaries';
 
-/** The user of the server. PostgreSQL refuses to run as root, so root needs another one. */
+/**
+ * The OS user that runs the server. PostgreSQL refuses to run as root, so a node running as root needs another user.
+ */
 export interface ServerAccount {
   readonly name: string;
-  /** A prefix for every command of the server. */
+  /** A command prefix for every server command. */
   readonly prefix: readonly string[];
-  /** The user that runs the server and owns its files; undefined for that of this process. */
+  /** The user that runs the server and owns its files. Undefined means this process's user. */
   readonly uid?: number;
   readonly gid?: number;
 }
@@ -25,15 +27,15 @@ export interface RunnableServer {
 const own: ServerAccount = { name: 'this user', prefix: [] };
 
 /**
- * Root as seen by the system, but `nobody` in its own namespace: it can read root's files, and PostgreSQL does not
- * consider it root.
+ * Root to the host but `nobody` inside a user namespace: it can read root's files, yet PostgreSQL does not see it as
+ * root.
  */
 const inNamespace: ServerAccount = {
   name: 'nobody in a user namespace',
   prefix: ['unshare', '-U', '--map-user=65534', '--map-group=65534', '--'],
 };
 
-/** Finds an account that can work in `directory` and run the binaries, if need be a copy of them inside it. */
+/** Finds an account that can enter `directory` and run the binaries, copying them into the directory if necessary. */
 export async function findRunnableServer(
   directory: string,
   cluster: string,
@@ -57,7 +59,8 @@ export async function findRunnableServer(
   if (runnable !== undefined) return runnable;
   throw new EmbeddedPostgresError(
     'cannot-execute',
-    `The embedded PostgreSQL cannot be run here (${refusals.join('; ')}). Run the node as an ordinary user, choose a data directory that such a user can reach, ${wayOut}.`,
+    `The embedded PostgreSQL cannot be run here (${refusals.join('; ')}). Run the node as a non-root user, ` +
+      `choose a data directory that such a user can access, ${wayOut}.`,
   );
 }
 
@@ -65,7 +68,7 @@ async function candidates(cluster: string): Promise<ServerAccount[]> {
   if (process.geteuid?.() !== 0) return hasAccountEntry() ? [own] : [inNamespace, own];
   const owner = await ownerOf(cluster);
   if (owner === undefined) return [nobody(), inNamespace];
-  // An existing cluster keeps its owner, so that one start as root does not lock its user out.
+  // An existing cluster keeps its owner, so that starting once as root does not lock that user out.
   return owner.uid === 0 ? [inNamespace, nobody()] : [{ name: `user ${owner.uid}`, prefix: [], ...owner }];
 }
 
@@ -79,7 +82,7 @@ async function ownerOf(path: string): Promise<{ uid: number; gid: number } | und
   }
 }
 
-/** initdb insists on a name for its user, which a container with an arbitrary user id does not have. */
+/** initdb requires a user name, which a container running with an arbitrary UID may not have. */
 function hasAccountEntry(): boolean {
   try {
     return userInfo().username !== '';
@@ -121,13 +124,16 @@ export function switchTo(account: ServerAccount): { uid?: number; gid?: number }
   return account.uid === undefined ? {} : { uid: account.uid, gid: account.gid };
 }
 
-/** Without the caller's PostgreSQL and locale settings, so that the server behaves the same everywhere. */
+/** Omits the caller's PostgreSQL and locale variables, so that the server behaves the same everywhere. */
 export function serverEnvironment(): NodeJS.ProcessEnv {
   const { PATH = '/usr/local/bin:/usr/bin:/bin', TMPDIR } = process.env;
   return { PATH, LC_ALL: 'C', TZ: 'UTC', ...(TMPDIR === undefined ? {} : { TMPDIR }) };
 }
 
-/** Changes the owner of a tree. The top comes last: if its owner is right, so is the whole tree. */
+/**
+ * Changes the owner of a directory tree. The root is changed last, so a root with the right owner implies a finished
+ * tree.
+ */
 export async function handOver(path: string, account: ServerAccount): Promise<void> {
   const uid = account.uid ?? process.geteuid?.();
   const gid = account.gid ?? process.getegid?.();
@@ -138,7 +144,7 @@ export async function handOver(path: string, account: ServerAccount): Promise<vo
   await lchown(path, uid, gid);
 }
 
-/** Gives an existing directory to the server's account, and closes it to all others. */
+/** Transfers an existing directory to the server's account and makes it private. */
 export async function ownDirectory(path: string, account: ServerAccount): Promise<void> {
   await handOver(path, account);
   await chmod(path, 0o700);

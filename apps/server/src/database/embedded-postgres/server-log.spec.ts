@@ -3,13 +3,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ServerLog } from './server-log';
 
-describe('the log of the server', () => {
+describe('ServerLog', () => {
   const directory = mkdtempSync(join(tmpdir(), 'server-log-'));
   const megabyte = Buffer.alloc(1024 ** 2, '.');
 
   afterAll(() => rmSync(directory, { recursive: true }));
 
-  it('stays bounded while one server writes to it for ever, and keeps the latest lines', async () => {
+  it('stays bounded while a server keeps writing, and retains the latest lines', async () => {
     const log = new ServerLog(join(directory, 'bounded.log'), (message) => {
       throw new Error(message);
     });

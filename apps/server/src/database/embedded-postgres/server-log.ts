@@ -8,8 +8,8 @@ const maxBytes = 8 * 1024 * 1024;
 const checkInterval = 30_000;
 
 /**
- * The server's messages, in a file because a pipe would break when the node dies and lose what the server says then.
- * One older part is kept; together they stay near twice `maxBytes`.
+ * The PostgreSQL server's log. It is a file, because a pipe would break when the node dies and lose the final messages.
+ * One rotated file is kept, so the total stays near twice `maxBytes`.
  */
 export class ServerLog {
   private readonly timer: NodeJS.Timeout;
@@ -23,12 +23,12 @@ export class ServerLog {
       try {
         this.cutWhenLong();
       } catch (error) {
-        report(`The log of the embedded PostgreSQL cannot be cut: ${String(error)}`);
+        report(`failed to rotate the embedded PostgreSQL log: ${String(error)}`);
       }
     }, checkInterval).unref();
   }
 
-  /** For the server's standard output and error. The caller closes it once the server has it. */
+  /** Opens the file for the server's stdout and stderr. The caller closes the descriptor after spawning the server. */
   open(): number {
     return openSync(this.path, 'a', 0o600);
   }
@@ -45,7 +45,7 @@ export class ServerLog {
     return (await readFile(this.path)).subarray(offset).toString('utf8').trim();
   }
 
-  /** The server appends, so it goes on at the start of the emptied file. */
+  /** Copies and truncates. The server writes in append mode, so it continues at the start of the emptied file. */
   cutWhenLong(): void {
     if (sizeOf(this.path) <= maxBytes) return;
     copyFileSync(this.path, `${this.path}.1`);

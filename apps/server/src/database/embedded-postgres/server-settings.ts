@@ -1,4 +1,4 @@
-/** PostgreSQL's own values hold for what is not named here: fsync, full_page_writes and synchronous_commit are on. */
+/** Other settings keep PostgreSQL's defaults, so fsync, full_page_writes and synchronous_commit are on. */
 export function serverSettings(
   socket: string,
   replaced: Readonly<Record<string, string>> = {},
@@ -11,7 +11,7 @@ export function serverSettings(
     shared_buffers: '128MB',
     timezone: 'UTC',
     log_timezone: 'UTC',
-    // The details of an error quote rows, and rows hold what the configs say.
+    // Error details quote rows, which contain config values.
     log_error_verbosity: 'terse',
     log_min_error_statement: 'panic',
     log_checkpoints: 'off',

@@ -6,16 +6,19 @@ import { errorCode } from './embedded-postgres.error';
 import { ownDirectory } from './server-account';
 import type { ServerAccount } from './server-account';
 
-export const socketPort = 5432; // only part of the socket's name
+export const socketPort = 5432; // Used only in the socket's file name.
 
-/** sockaddr_un holds 108 bytes on Linux and 104 on macOS, the closing NUL included. */
+/** sockaddr_un holds 108 bytes on Linux and 104 on macOS, including the terminating NUL. */
 const longestSocketPath = process.platform === 'darwin' ? 103 : 107;
 
 function fits(directory: string): boolean {
   return Buffer.byteLength(join(directory, `.s.PGSQL.${socketPort}`)) <= longestSocketPath;
 }
 
-/** A directory that only the server's account can enter: beside the cluster, or in /tmp where that path is too long. */
+/**
+ * Returns a directory that only the server's account can enter: next to the cluster, or in /tmp if that path is too
+ * long.
+ */
 export async function socketDirectory(directory: string, account: ServerAccount): Promise<string> {
   const beside = join(directory, 'socket');
   const path = fits(beside) ? await makeDirectory(beside) : await shortDirectory(directory, account);
@@ -37,7 +40,7 @@ async function shortDirectory(directory: string, account: ServerAccount): Promis
   } catch (error) {
     if (errorCode(error) !== 'EEXIST') throw error;
   }
-  // The name can be guessed and everybody can write to /tmp, so a directory of another user is not used.
+  // The name is predictable and /tmp is world-writable, so never use a directory owned by another user.
   const found = await lstat(path);
   const trusted = [process.geteuid?.(), account.uid].includes(found.uid);
   return found.isDirectory() && trusted ? path : mkdtemp(`${path}-`);

@@ -6,19 +6,19 @@ import { seeOffPredecessor } from './postmaster-file';
 import type { RunnableServer } from './server-account';
 import type { EmbeddedPostgresLog, ServerLog } from './server-log';
 
-/** Replaying the log after a crash can take long, and is no failure. */
+/** Generous, because WAL replay after a crash can take a long time. */
 const readyTimeout = 300_000;
 const firstDelay = 100;
 const longestDelay = 10_000;
 const settledAfter = 5_000;
 const checkIntervalMs = 1_000;
-/** A node that gets the same signal stops within 10 s, and writes to the server until then. */
+/** A node that received the same signal stops within 10 s, and keeps writing to the server until then. */
 const checksUntilStuck = 12;
-/** The last backends of a killed server, and the memory it shared with them, may outlive it for a moment. */
+/** A killed server's last backends and shared memory may briefly outlive it. */
 const stillInUse = /lock file "[^"]*" already exists|shared memory block .* still in use/;
 const inUseRetries = 40;
 
-/** Runs the server of one cluster, and restarts it whenever it ends without being asked to. */
+/** Runs a cluster's server, and restarts it whenever it exits unexpectedly. */
 export class SupervisedServer {
   private readonly stopping = new AbortController();
   private readonly callbacks = new Set<(exit: PostmasterExit) => void>();
@@ -72,8 +72,8 @@ export class SupervisedServer {
   }
 
   /**
-   * After a SIGTERM, a server takes no new sessions, and waits until those that are open have ended. The node's never end by
-   * themselves, so this ends them.
+   * After SIGTERM, a server rejects new sessions and waits for open ones to close. The node's sessions never close on
+   * their own, so this escalates to a fast shutdown.
    */
   private async watch(postmaster: Postmaster): Promise<PostmasterExit> {
     let checksWhileStopping = 0;
@@ -87,7 +87,7 @@ export class SupervisedServer {
   }
 
   private reportExit(exit: PostmasterExit): void {
-    this.log('error', `the embedded PostgreSQL ended (${exit.signal ?? `status ${exit.code}`}) and is started again`);
+    this.log('error', `embedded PostgreSQL exited (${exit.signal ?? `status ${exit.code}`}); restarting it`);
     for (const callback of this.callbacks) callback(exit);
   }
 
@@ -98,10 +98,10 @@ export class SupervisedServer {
   private async relaunch(): Promise<Postmaster | undefined> {
     try {
       const postmaster = await this.launch();
-      this.log('info', `the embedded PostgreSQL runs again (process ${postmaster.processId})`);
+      this.log('info', `embedded PostgreSQL restarted (process ${postmaster.processId})`);
       return postmaster;
     } catch (error) {
-      if (!this.stopping.signal.aborted) this.log('error', `the embedded PostgreSQL does not start: ${String(error)}`);
+      if (!this.stopping.signal.aborted) this.log('error', `embedded PostgreSQL failed to restart: ${String(error)}`);
       return undefined;
     }
   }
@@ -134,10 +134,10 @@ function startFailure(exit: PostmasterExit, told: string): EmbeddedPostgresError
   const how = exit.signal ?? `status ${exit.code}`;
   const said = told.split('\n').slice(-20).join('\n');
   const remedy = /No space left on device/.test(said)
-    ? 'There is no space left on the device of DATA_DIR. Make room, and start this node again'
-    : 'Repair the cause';
+    ? 'There is no space left on the device that holds DATA_DIR. Free up space and restart this node'
+    : 'Fix the cause';
   return new EmbeddedPostgresError(
     'start-failed',
-    `The embedded PostgreSQL ended while starting (${how}). ${remedy}, ${wayOut}. It said:\n${said}`,
+    `The embedded PostgreSQL exited during startup (${how}). ${remedy}, ${wayOut}. Its output was:\n${said}`,
   );
 }

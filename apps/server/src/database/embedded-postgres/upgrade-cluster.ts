@@ -16,13 +16,13 @@ import { serverSettings } from './server-settings';
 import { socketPort } from './socket-directory';
 import { SupervisedServer } from './supervised-server';
 
-/** Fills the empty database `to` with everything that `from` holds. Rejects unless all of it has arrived. */
+/** Copies all of `from` into the empty database `to`. Rejects unless the copy is complete. */
 export type CopyDatabase = (from: ConnectionOptions, to: ConnectionOptions) => Promise<void>;
 
 export interface UpgradeOptions extends ClusterOptions {
   readonly copyDatabase: CopyDatabase;
   readonly log: EmbeddedPostgresLog;
-  /** The directory of the sockets. */
+  /** The socket directory. */
   readonly socket: string;
 }
 
@@ -30,10 +30,10 @@ const draftPrefix = 'upgrading-';
 const replacedPrefix = 'replaced-';
 
 /**
- * PostgreSQL opens only clusters of its own major version. An older one is started once more with the binaries that
- * made it, and copied into a new cluster beside it. The old one stays in its place until the new one is complete,
- * compared and synced, and is kept until the new one has started (`removeReplaced`). If the copy fails or is killed,
- * the old cluster is unchanged, and the next start tries again.
+ * PostgreSQL can only open clusters of its own major version, so an older cluster is started one last time with its
+ * original binaries and copied into a new one. The old cluster stays in place until the copy is complete, verified and
+ * synced, and is kept until the new one has started (`removeReplaced`). If the copy fails or is killed, the old cluster
+ * is unchanged and the next start tries again.
  */
 export async function upgradeCluster(
   directory: string,
@@ -46,7 +46,7 @@ export async function upgradeCluster(
   if (version === undefined || Number(version) >= Number(majorVersion)) return;
   const older = await olderServer(directory, cluster, version, server.account);
   const draft = join(directory, `${draftPrefix}${process.pid}-${Date.now()}`);
-  options.log('info', `the database is copied from PostgreSQL ${version} to ${majorVersion}, which takes a while`);
+  options.log('info', `upgrading the database from PostgreSQL ${version} to ${majorVersion}; this may take a while`);
   try {
     await mkdir(draft, { mode: 0o700 });
     await ownDirectory(draft, server.account);
@@ -63,14 +63,14 @@ export async function upgradeCluster(
   await rename(cluster, join(directory, `${replacedPrefix}${version}`));
   await rename(draft, cluster);
   if (options.sync) await syncDirectory(directory);
-  options.log('info', `the database runs on PostgreSQL ${majorVersion} from now on`);
+  options.log('info', `upgraded the database to PostgreSQL ${majorVersion}`);
 }
 
 /** Removes the old cluster. Call this only when the new one has started. */
 export async function removeReplaced(directory: string): Promise<void> {
   for (const name of await readdir(directory)) {
     if (!name.startsWith(replacedPrefix)) continue;
-    // Renamed first, so that no start mistakes a half-removed directory for a cluster.
+    // Rename it first, so that a later start cannot mistake a half-removed directory for a cluster.
     const rubbish = join(directory, `${draftPrefix}from-${name}`);
     await rename(join(directory, name), rubbish);
     await rm(rubbish, { recursive: true, force: true, maxRetries: 5 });
@@ -84,7 +84,7 @@ export async function putReplacedBack(directory: string, cluster: string): Promi
     await rename(join(directory, replaced), cluster);
 }
 
-/** The server of a killed start may still run on its incomplete copy. */
+/** A server from an interrupted upgrade may still be running on its incomplete copy. */
 async function removeDrafts(directory: string, log: EmbeddedPostgresLog, signal?: AbortSignal): Promise<void> {
   for (const name of await readdir(directory)) {
     if (!name.startsWith(draftPrefix)) continue;
@@ -101,11 +101,12 @@ async function olderServer(
   account: ServerAccount,
 ): Promise<RunnableServer> {
   const older = await findRunnableServer(directory, cluster, binariesOfMajor(version));
-  // Both servers use one directory of sockets, which only one account can enter.
+  // Both servers share one socket directory, which only one account can enter.
   if (older.account.name === account.name) return older;
   throw new EmbeddedPostgresError(
     'cannot-execute',
-    `PostgreSQL ${version} runs here as ${older.account.name}, and PostgreSQL ${majorVersion} as ${account.name}. Run the node as an ordinary user, ${wayOut}.`,
+    `PostgreSQL ${version} would run as ${older.account.name}, but PostgreSQL ${majorVersion} as ${account.name}. ` +
+      `Run the node as a non-root user, ${wayOut}.`,
   );
 }
 
@@ -134,17 +135,20 @@ async function copyCluster(
     await copyDatabase({ ...database, port: socketPort + 1 }, { ...database, port: socketPort });
   } finally {
     signal?.removeEventListener('abort', giveUp);
-    // A server that was asked to stop has written everything to disk.
+    // A clean shutdown flushes everything to disk.
     await stop();
   }
 }
 
 function explainFailedUpgrade(cluster: string, version: string, error: unknown): EmbeddedPostgresError {
   const isFull = errorCode(error) === diskFull || /No space left on device|free disk space/.test(String(error));
-  const remedy = isFull ? 'The copy needs as much room as the database has now: make room' : 'Repair the cause';
+  const remedy = isFull
+    ? 'The upgrade needs as much free space as the database currently uses. Free up space'
+    : 'Fix the cause';
   return new EmbeddedPostgresError(
     'upgrade-failed',
-    `${cluster} could not be copied from PostgreSQL ${version} to ${majorVersion}, and is as it was: ${String(error)}. ${remedy}, and start this node again.`,
+    `${cluster} could not be upgraded from PostgreSQL ${version} to ${majorVersion}, and is unchanged: ` +
+      `${String(error)}. ${remedy}, then restart this node.`,
     error,
   );
 }

@@ -6,7 +6,7 @@ import type { HttpHandler, SpanAttributes, TraceIds, Tracer } from '../../common
 import { methodLabel, routeLabel } from '../http-labels';
 import type { Sampling } from './sampling';
 
-/** The span of a request, or one below it. Work that continues after the request belongs to no span. */
+/** A request's span or one of its descendants. Work that continues after the request ends is not traced. */
 interface Active {
   readonly span: Span;
   readonly request: { isOver: boolean };
@@ -28,12 +28,12 @@ const formatContext = ({ traceId, spanId, traceFlags }: SpanContext): string =>
 
 const idsOf = ({ traceId, spanId }: SpanContext): TraceIds => ({ trace_id: traceId, span_id: spanId });
 
-/** Converts times of the performance clock for OpenTelemetry: milliseconds since the epoch, with fractions. */
+/** Converts a `performance.now()` timestamp to fractional milliseconds since the epoch, for OpenTelemetry. */
 const atTime = (at: number): number => performance.timeOrigin + at;
 
 /**
- * Creates spans with the tracer of the SDK. An async storage in use slows down every promise of the process, especially on
- * Node 20. So only sampled requests that reach the routes use it, and it is off while there are none.
+ * Creates spans with the SDK's tracer. An enabled AsyncLocalStorage slows down every promise in the process, especially
+ * on Node 20, so only sampled requests that reach the routes use it, and it is disabled while there are none.
  */
 export class OtlpTracer implements Tracer {
   readonly #storage = new AsyncLocalStorage<Active>();
@@ -78,7 +78,7 @@ export class OtlpTracer implements Tracer {
         span.end();
         return result;
       }
-      // Returns the result itself, because another promise would cost a turn; errors go to the caller.
+      // Return the original promise, because chaining would cost a tick. Errors still reach the caller.
       result.then(
         () => span.end(),
         (error: unknown) => fail(span, error),
@@ -126,7 +126,7 @@ export class OtlpTracer implements Tracer {
   }
 
   #begin(request: IncomingMessage, response: ServerResponse): void {
-    // A stream can last for hours, and its span would be kept until then.
+    // Skip watch streams: they can last for hours, and the span would be retained until they end.
     if (request.url?.startsWith('/v1/watch')) return;
     const { traceparent } = request.headers;
     const parent = typeof traceparent === 'string' ? parseTraceparent(traceparent) : undefined;
@@ -155,7 +155,7 @@ export class OtlpTracer implements Tracer {
 
 const below = (parent: SpanContext): Context => trace.setSpanContext(context.active(), parent);
 
-/** Records only the kind of an exception: its text may contain what a client sent. */
+/** Records only the error's type, because its message may contain client input. */
 function fail(span: Span, error: unknown): void {
   const kind = error instanceof Error ? ((error as { code?: unknown }).code ?? error.name) : 'unknown';
   span.setAttribute('error.type', String(kind));

@@ -3,14 +3,14 @@ import { tracing } from '../../common/tracing';
 
 type Query = (this: Client, ...parameters: unknown[]) => unknown;
 
-/** A summary without values, from the first words of the statement: `SELECT config_revisions`. */
+/** Summarizes a statement without its values, as in `SELECT config_revisions`. */
 export function summaryOf(text: string): string {
   const verb = /^\s*(\w{1,20})/.exec(text)?.[1]?.toUpperCase() ?? 'QUERY';
   const table = /\b(?:FROM|INTO|UPDATE)\s+"?([a-z_]{1,63})"?/i.exec(text)?.[1];
   return table === undefined ? verb : `${verb} ${table}`;
 }
 
-/** Adds a span for each query of a sampled request. Returns a function that stops it. */
+/** Adds a span for each query in a sampled request. Returns a function that removes the instrumentation. */
 export function tracePostgres(): () => void {
   const plain = Client.prototype.query as Query;
   const tracingQuery: Query = function (...parameters) {

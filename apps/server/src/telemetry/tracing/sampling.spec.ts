@@ -18,21 +18,21 @@ describe('samplingOf', () => {
     ['parentbased_always_off', 1, 0],
     ['parentbased_traceidratio', 1, roots],
     ['parentbased_traceidratio', 0, 0],
-  ] as const)('%s of %d takes %d of 10,000 requests without a parent', (tracesSampler, tracesSamplerArg, expected) => {
+  ] as const)('%s with ratio %d samples %d of 10,000 root requests', (tracesSampler, tracesSamplerArg, expected) => {
     const { samples } = samplingOf({ tracesSampler, tracesSamplerArg });
     expect(sampledOf(() => samples(undefined))).toBe(expected);
   });
 
-  it('takes about the share of requests that is asked for', () => {
+  it('samples approximately the configured ratio', () => {
     const { samples } = samplingOf({ tracesSampler: 'parentbased_traceidratio', tracesSamplerArg: 0.1 });
     const taken = sampledOf(() => samples(undefined));
-    // Ten standard deviations to either side.
+    // Ten standard deviations on either side.
     expect(taken).toBeGreaterThan(700);
     expect(taken).toBeLessThan(1_300);
   });
 
   it.each(['parentbased_always_on', 'parentbased_always_off', 'parentbased_traceidratio'] as const)(
-    '%s follows the parent, before a span is made and in the SDK',
+    '%s follows the parent, both in the early check and in the SDK',
     (tracesSampler) => {
       const { samples, sampler } = samplingOf({ tracesSampler, tracesSamplerArg: 0.5 });
       for (const flags of [0, 1] as const) {
@@ -47,7 +47,7 @@ describe('samplingOf', () => {
   it.each([
     ['always_on', SamplingDecision.RECORD_AND_SAMPLED],
     ['always_off', SamplingDecision.NOT_RECORD],
-  ] as const)('%s leaves it to the SDK, whatever the parent says', (tracesSampler, expected) => {
+  ] as const)('%s defers to the SDK, regardless of the parent', (tracesSampler, expected) => {
     const { samples, sampler } = samplingOf({ tracesSampler, tracesSamplerArg: 1 });
     for (const flags of [0, 1] as const) {
       expect(samples(parent(flags))).toBe(true);

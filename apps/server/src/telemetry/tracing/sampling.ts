@@ -12,18 +12,18 @@ import type { Environment } from '../../common/settings/env';
 export type SamplingSettings = Pick<Environment, 'tracesSampler' | 'tracesSamplerArg'>;
 
 export interface Sampling {
-  /** Whether to create a span for a request with this parent, or without one. */
+  /** Whether to create a span for a request with this parent, if any. */
   readonly samples: (parent: SpanContext | undefined) => boolean;
-  /** The sampler of the SDK, for spans that are created. */
+  /** The SDK's sampler, for the spans that are created. */
   readonly sampler: Sampler;
 }
 
 const parentBased = 'parentbased_';
 
 /**
- * Even a span that records nothing costs more than the rest of the metrics of a read, and most requests are not sampled. So
- * this decides before a span is created, if the decision depends only on the parent. A decision by trace id needs a span:
- * without `parentbased_`, the SDK decides.
+ * Even a non-recording span costs more than all of a read's metrics, and most requests are not sampled. So the
+ * `parentbased_` samplers decide before a span is created. The others decide by trace ID, which needs a span, so they
+ * are left to the SDK.
  */
 export function samplingOf({ tracesSampler, tracesSamplerArg }: SamplingSettings): Sampling {
   const root = rootOf(tracesSampler, tracesSamplerArg);
@@ -34,7 +34,7 @@ export function samplingOf({ tracesSampler, tracesSamplerArg }: SamplingSettings
   };
 }
 
-/** `share` is the sampled part of all traces, 0 to 1. */
+/** `share` is the fraction of traces that are sampled, from 0 to 1. */
 function rootOf(name: string, ratio: number): { readonly share: number; readonly sampler: Sampler } {
   if (name.endsWith('always_on')) return { share: 1, sampler: new AlwaysOnSampler() };
   if (name.endsWith('always_off')) return { share: 0, sampler: new AlwaysOffSampler() };

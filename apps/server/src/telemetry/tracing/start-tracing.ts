@@ -18,14 +18,14 @@ import { WatchedExporter } from './watched-exporter';
 
 export type TracingSettings = Pick<Environment, 'tracesSampler' | 'tracesSamplerArg'> & ResourceSettings;
 
-/** Short, because a stopping node has 10 s for everything. */
+/** Short, because the whole shutdown must finish within 10 s. */
 const flushMs = 1_000;
-/** The SDK limits and repeats batches itself; this is a safety net. */
+/** A safety net: the SDK has its own timeout and retries for batches. */
 const batchMs = 30_000;
 
 /**
- * Loaded only when traces are asked for. What the settings do not name (OTEL_BSP_*, OTEL_EXPORTER_OTLP_TIMEOUT,
- * ...) the SDK reads itself. Its queue is bounded: what comes beyond is dropped.
+ * Loaded only if tracing is enabled. The SDK reads other variables (OTEL_BSP_*, OTEL_EXPORTER_OTLP_TIMEOUT, ...)
+ * directly. Its queue is bounded, and excess spans are dropped.
  */
 export function startTracing(
   target: OtlpTarget,

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { OnApplicationShutdown } from '@nestjs/common';
 import { traceWith, tracing } from '../../common/tracing';
 
-/** Sends the last spans when everything that creates them has ended. */
+/** Flushes the remaining spans after everything that creates them has shut down. */
 @Injectable()
 export class TracingEnd implements OnApplicationShutdown {
   async onApplicationShutdown(): Promise<void> {

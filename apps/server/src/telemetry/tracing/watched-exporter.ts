@@ -8,7 +8,10 @@ export interface ExportLog {
   info(message: string): void;
 }
 
-/** Logs once when the receiver becomes unavailable, and once when it is back. Spans in between are dropped. */
+/**
+ * Exports spans through a circuit breaker. Logs once when the receiver becomes unavailable and once when it recovers;
+ * spans in between are dropped.
+ */
 export class WatchedExporter implements SpanExporter {
   #isAway = false;
 
@@ -39,8 +42,8 @@ export class WatchedExporter implements SpanExporter {
   #end(error: Error | undefined, done: Done): void {
     const isAway = error !== undefined;
     if (isAway && !this.#isAway)
-      this.logger.warn(`traces cannot be sent and are dropped until they can: ${error.message}`);
-    if (!isAway && this.#isAway) this.logger.info('traces are sent again');
+      this.logger.warn(`failed to export traces; dropping them until the receiver recovers: ${error.message}`);
+    if (!isAway && this.#isAway) this.logger.info('trace export has recovered');
     this.#isAway = isAway;
     done(isAway ? { code: 1, error } : { code: 0 });
   }

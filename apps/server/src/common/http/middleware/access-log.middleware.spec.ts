@@ -24,8 +24,8 @@ function aLoggedServer(handler: RequestHandler) {
   return { app, lines, nextLine: () => new Promise<void>((resolve) => (written = resolve)) };
 }
 
-describe('the access log', () => {
-  it('has one line for each request, without query and API keys', async () => {
+describe('accessLog', () => {
+  it('logs one line per request, without the query string or API keys', async () => {
     const { app, lines } = aLoggedServer((req, response) => {
       (req as ContextRequest).context.actorId = 'ada';
       response.status(201).end('x');
@@ -47,7 +47,7 @@ describe('the access log', () => {
     ]);
   });
 
-  it('names the project of the path or of the API key, and nothing else that stands there', async () => {
+  it('logs the project ID from the path or the API key, but only if it is a valid ID', async () => {
     const project = '109d5019-f6d1-41e6-8aa3-86a851b49041';
     let ofKey: string | null = null;
     const lines: Line[] = [];
@@ -64,30 +64,30 @@ describe('the access log', () => {
     expect(lines.map(([, line]) => line['projectId'])).toEqual([project, undefined, project]);
   });
 
-  it('tells failures from the rest, and leaves the probes out', async () => {
+  it('logs failures as errors and skips probes', async () => {
     const { app, lines } = aLoggedServer((req, response) => void response.status(req.path === '/a' ? 503 : 200).end());
     await request(app).get('/a');
     await request(app).get('/health');
     expect(lines.map(([level, , message]) => [level, message])).toEqual([['error', 'request failed']]);
   });
 
-  it('says which problem was told, and the detail of those that are the fault of the node', async () => {
+  it('logs the problem code, and the detail only for server errors', async () => {
     const { app, lines } = aLoggedServer((req, response) =>
       sendProblem(
         req,
         response,
-        new Rejected(req.path === '/a' ? 'overloaded' : 'validation-failed', { detail: 'So.' }),
+        new Rejected(req.path === '/a' ? 'overloaded' : 'validation-failed', { detail: 'Reason.' }),
       ),
     );
     await request(app).get('/a').expect(503);
     await request(app).get('/b').expect(400);
     expect(lines.map(([, line]) => line['res'])).toEqual([
-      { status: 503, code: 'overloaded', detail: 'So.' },
+      { status: 503, code: 'overloaded', detail: 'Reason.' },
       { status: 400, code: 'validation-failed' },
     ]);
   });
 
-  it('tells when the client left before the answer was complete', async () => {
+  it('logs an abort when the client disconnects mid-response', async () => {
     const { app, lines, nextLine } = aLoggedServer((_request, response) => void response.write('half'));
     const server: Server = app.listen(0, '127.0.0.1');
     await new Promise((resolve) => server.once('listening', resolve));

@@ -14,9 +14,9 @@ const uuid = /^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 const unlogged: ReadonlySet<string> = new Set(['/health', '/ready', '/metrics']);
 
 /**
- * One line for each request, when it is over. Runs after the context, so that requests refused by later middlewares are
- * logged too. A logger for each request, as in pino-http, would take a tenth of a request's time, and the async storage of
- * nestjs-pino would slow down every promise.
+ * Logs one line per request, when it completes. Runs right after the context middleware, so requests rejected by later
+ * middleware are logged too. A per-request logger, as in pino-http, would cost a tenth of the request time, and
+ * nestjs-pino's async storage would slow down every promise.
  */
 export function accessLog({ logger }: PinoLogger): RequestHandler {
   return (request: Request, response: Response, next) => {
@@ -31,10 +31,10 @@ export function accessLog({ logger }: PinoLogger): RequestHandler {
 interface LoggedRequest {
   readonly requestId: string;
   readonly headers: IncomingHttpHeaders;
-  /** The ids of the span for the request, if it has one. */
+  /** The IDs of the request's span, if it has one. */
   readonly trace?: TraceIds | undefined;
   readonly actorId?: string | null;
-  /** The token with which a program asked for the actor. */
+  /** The API token that authenticated the request, if any. */
   readonly tokenId?: string | undefined;
   readonly projectId?: string | null;
 }
@@ -59,10 +59,10 @@ const toLoggedRequest = ({ headers, params, context }: ContextRequest): LoggedRe
   };
 };
 
-/** The same fields for lines that are written while the request runs. */
+/** The same fields, for lines logged while the request is in progress. */
 export const namesOf = (request: ContextRequest) => names(toLoggedRequest(request));
 
-/** A line of the access log. `startedAt` is on the scale of `performance.now()`. */
+/** Builds an access log line. `startedAt` is a `performance.now()` timestamp. */
 export function accessLine({
   method,
   url,
@@ -92,8 +92,7 @@ function write(logger: PinoLogger['logger'], request: ContextRequest, response: 
 }
 
 /**
- * The detail of a refusal is left out, because it may repeat a secret that was sent. Errors of this node are logged in
- * full.
+ * Omits the detail of client errors, because it may echo a secret from the request. Server errors are logged in full.
  */
 function reasonIn(response: Response): { readonly code?: string; readonly detail?: string } {
   const problem = problemIn(response);
@@ -102,7 +101,7 @@ function reasonIn(response: Response): { readonly code?: string; readonly detail
   return status >= 500 ? { code, detail } : { code };
 }
 
-/** Logged only if it looks like an id: it may be a credential by mistake. */
+/** Logs the value only if it is a UUID: the caller may have put a credential there by mistake. */
 const idIn = (value: unknown): string | null =>
   typeof value === 'string' && uuid.test(value) ? value.toLowerCase() : null;
 

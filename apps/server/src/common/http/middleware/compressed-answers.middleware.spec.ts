@@ -21,26 +21,26 @@ async function answerTo(
   return request(app).get(path).set('Accept-Encoding', encodings);
 }
 
-describe('compressed answers', () => {
+describe('response compression', () => {
   it.each([
     ['gzip', 'gzip'],
     ['br', 'br'],
     ['br;q=0, gzip', 'gzip'],
-  ])('%s: %s', async (encodings, coding) => {
+  ])('for Accept-Encoding %s uses %s', async (encodings, coding) => {
     const { headers } = await answerTo('/v1/users', { encodings });
     expect(headers).toMatchObject({ 'content-encoding': coding, vary: 'Accept-Encoding' });
   });
 
   it.each([
-    ['for who does not take them', '/v1/users', { encodings: 'identity' }],
-    ['of small bodies', '/v1/users', { body: '{}' }],
-    ['of tokens', '/v1/auth/login', {}],
-    ['of what nobody may keep', '/v1/projects', { headers: { 'Cache-Control': 'no-store' } }],
-    ['of streams of events', '/v1/watch/x', { type: 'text/event-stream' }],
-    ['of the read API, which does it itself', '/v1/read/x', {}],
-    ['of backups, which are so already', '/v1/cluster/backup', { type: 'application/gzip' }],
-    ['of what does not become smaller', '/v1/users', { type: 'image/png' }],
-  ])('not %s', async (_what, path, how) => {
+    ['clients that do not accept compression', '/v1/users', { encodings: 'identity' }],
+    ['small bodies', '/v1/users', { body: '{}' }],
+    ['responses with tokens', '/v1/auth/login', {}],
+    ['no-store responses', '/v1/projects', { headers: { 'Cache-Control': 'no-store' } }],
+    ['event streams', '/v1/watch/x', { type: 'text/event-stream' }],
+    ['the read API, which compresses its own responses', '/v1/read/x', {}],
+    ['backups, which are already compressed', '/v1/cluster/backup', { type: 'application/gzip' }],
+    ['incompressible media types', '/v1/users', { type: 'image/png' }],
+  ])('skips %s', async (_what, path, how) => {
     const { headers, status } = await answerTo(path, how);
     expect(status).toBe(200);
     expect(headers['content-encoding']).toBeUndefined();

@@ -13,7 +13,7 @@ import { hasNoPath } from '../unreadable-requests';
 const saneTrace = /^[0-9a-f]{2}-[0-9a-f]{32}-[0-9a-f]{16}-[0-9a-f]{2}$/;
 const saneIdempotencyKey = /^[\x21-\x7e]{1,255}$/;
 
-/** Gives every request its context; runs first, so that even a refused body has a request id. */
+/** Creates the request context. Runs first, so that even a request with a rejected body has a request ID. */
 export function contextMiddleware(requestTimeoutMs: number, marks = new RequestMarks()): RequestHandler {
   return (request: Request, response: Response, next: NextFunction) => {
     const requestId = requestIdOf(request);
@@ -46,35 +46,35 @@ export function contextMiddleware(requestTimeoutMs: number, marks = new RequestM
     }
     if (hasNoPath(request)) {
       response.setHeader('Connection', 'close');
-      const detail = 'The target of the request has no path.';
+      const detail = 'The request target has no path.';
       return sendProblem(request, response, new Rejected('malformed-request', { detail }));
     }
     if (!namesOneHost(request)) {
       response.setHeader('Connection', 'close');
-      const detail = 'An HTTP/1.1 request needs one Host header: host or host:port.';
+      const detail = 'An HTTP/1.1 request needs exactly one Host header, in the form host or host:port.';
       return sendProblem(request, response, new Rejected('malformed-request', { detail }));
     }
     next();
   };
 }
 
-/** Whether an Idempotency-Key applies. Reads can be repeated anyway, and logging in twice has to give two logins. */
+/** Whether Idempotency-Key applies. Reads are already idempotent, and logging in twice must create two sessions. */
 const isRepeatable = ({ method, path }: Request): boolean =>
   method !== 'GET' && method !== 'HEAD' && method !== 'OPTIONS' && !/^\/(?:v1\/auth\/|console\/session)/i.test(path);
 
-/** The hash that tells the request from others: it covers method, path with query, and what is added of the body. */
+/** Starts the request's fingerprint hash with the method, path and query. The caller adds the body. */
 export const beginHash = ({ method, originalUrl }: Pick<Request, 'method' | 'originalUrl'>): Hash =>
   createHash('sha256').update(`${method} ${originalUrl}\n`);
 
-/** Call it when the body has been read. */
+/** Stores the request's fingerprint in its context. Call it after the body has been read. */
 export function markRequest(context: RequestContext, hash: Hash): void {
   const { idempotencyKey, marks } = context;
   if (idempotencyKey !== null && marks) Object.assign(context, marks.of(idempotencyKey, hash.digest('base64url')));
 }
 
 /**
- * The same actor and Idempotency-Key give the same command id on every node, also after a restart. The fingerprint
- * shows whether the request is the same too.
+ * The same actor and Idempotency-Key produce the same command ID on every node and across restarts. The fingerprint
+ * shows whether the request itself is the same.
  */
 export function commandIdOf(actorId: string, idempotencyKey: string): string {
   return createHash('sha256')

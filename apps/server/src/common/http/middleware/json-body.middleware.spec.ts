@@ -49,14 +49,14 @@ async function post(path: string, body: string | Uint8Array, headers: Readonly<R
 const good = { Authorization: 'good' };
 const packed = { 'Content-Encoding': 'gzip' };
 
-describe('a body', () => {
-  it('is read of a request that is admitted, packed or not', async () => {
+describe('jsonBodyMiddleware', () => {
+  it('reads plain and compressed bodies of admitted requests', async () => {
     await expect(post('/v1/projects', '{"a":1}', good)).resolves.toEqual({ status: 200, body: { a: 1 } });
     const answer = await post('/v1/projects', gzipSync('{"a":1}'), { ...good, ...packed });
     expect(answer).toEqual({ status: 200, body: { a: 1 } });
   });
 
-  it('that is long is read and refused like any other', async () => {
+  it('parses and validates large bodies like small ones', async () => {
     const long = 'x'.repeat(200_000);
     await expect(post('/v1/projects', `{"a":"${long}"}`, good)).resolves.toEqual({ status: 200, body: { a: long } });
     const wrong: readonly (readonly [string | Uint8Array, string])[] = [
@@ -69,7 +69,7 @@ describe('a body', () => {
   });
 
   it.each(['/v1/projects', '/v1/auth/register', '/V1/auth/me', '/v1/auth/login/x', '/v1/%61uth/login'])(
-    'at %s is not looked at before somebody is known',
+    'does not parse a body at %s before authentication',
     async (path) => {
       const parse = jest.spyOn(JSON, 'parse');
       const { status, body } = await post(path, '{"never":"parsed"}');
@@ -79,31 +79,31 @@ describe('a body', () => {
     },
   );
 
-  it('that nobody reads does not keep the connection', async () => {
+  it('closes the connection when the body is left unread', async () => {
     const head =
       'POST /v1/projects HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\nContent-Length: 90000\r\n\r\n';
     expect(await sendRaw(url, head, '{')).toMatchObject({ status: 401 });
   });
 
-  it('with credentials is read of anybody, in whatever letters the path is', async () => {
+  it("reads credentials without authentication, regardless of the path's case", async () => {
     for (const path of ['/v1/auth/login', '/v1/Auth/Login/', '/v1/auth/refresh', '/v1/auth/logout'])
       await expect(post(path, '{"a":1}')).resolves.toEqual({ status: 200, body: { a: 1 } });
   });
 
-  it('with credentials is small', async () => {
+  it('limits the size of credentials', async () => {
     const large = JSON.stringify({ a: 'x'.repeat(16 * 1024) });
     expect(await post('/v1/auth/login', large)).toMatchObject({ status: 413, body: { code: 'payload-too-large' } });
     const register = await post('/v1/auth/register', large, good);
-    expect(register).toMatchObject({ status: 413, body: { detail: 'The body is larger than 16384 bytes.' } });
+    expect(register).toMatchObject({ status: 413, body: { detail: 'The request body is larger than 16384 bytes.' } });
     const head =
       'POST /v1/auth/login HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\nTransfer-Encoding: chunked\r\n\r\n';
     expect(await sendRaw(url, head, `${large.length.toString(16)}\r\n${large}\r\n`)).toMatchObject({ status: 413 });
   });
 
-  it('with credentials comes as it is', async () => {
+  it('rejects compressed credentials', async () => {
     const { status, body } = await post('/v1/auth/login', gzipSync('{"a":1}'), packed);
     expect([status, body['code']]).toEqual([415, 'unsupported-media-type']);
-    expect(body['detail']).toBe('The Content-Encoding is not supported; send none.');
+    expect(body['detail']).toBe('Unsupported Content-Encoding. Accepted encodings: none.');
     await expect(post('/v1/auth/login', '{"a":1}', { 'Content-Encoding': 'identity' })).resolves.toMatchObject({
       status: 200,
     });

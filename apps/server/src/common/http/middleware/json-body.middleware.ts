@@ -10,21 +10,21 @@ import { askForBody } from '../unreadable-requests';
 
 export interface BodyLimits {
   readonly maxRequestBytes: number;
-  /** The same for changesets, if they may be larger. */
+  /** A higher size limit for changesets, if any. */
   readonly maxChangesetBytes?: number;
-  /** The deepest nesting of a content. */
+  /** The maximum nesting depth of a config's content. */
   readonly maxDepth: number;
 }
 
 interface ReaderLimits extends BodyLimits {
   readonly inflate: boolean;
-  /** Levels of the body around a content. They do not count towards `maxDepth`. */
+  /** Nesting levels that wrap the content in the body. They do not count towards `maxDepth`. */
   readonly outerLevels: number;
 }
 
 const withBody = new Set(['POST', 'PUT', 'PATCH', 'DELETE']);
 
-/** Before authentication a body may have this size, and must not be compressed. */
+/** Bodies that are read before authentication must be small and uncompressed. */
 const credentialLimits = { maxRequestBytes: 16 * 1024, inflate: false };
 const publicPaths: ReadonlySet<string> = new Set([
   ...['/v1/auth/login', '/v1/auth/refresh', '/v1/auth/logout', '/v1/auth/exchange'],
@@ -35,16 +35,16 @@ const publicPaths: ReadonlySet<string> = new Set([
 /** The handlers of these routes read the body as a stream. */
 const streamPaths = /^\/v1\/(?:cluster\/restore|projects\/[^/]+\/import)$/;
 
-/** What takes many configs at once. */
+/** Routes that accept many configs in one request. */
 const changesetPaths = /^\/v1\/(?:changesets|requests(?:\/[^/]+)?)$/;
 
-/** Rejects when nothing of the request's body may be read. */
+/** Rejects if the request's body must not be read. */
 export type Admission = (request: ContextRequest) => Promise<void>;
 
 /**
- * Reads the body with `readBody`, which refuses what JavaScript would change silently; the JSON parser of Express would
- * not. Except for credentials, which are small, only admitted
- * requests have their body read. The route answers the others.
+ * Parses the body with `readBody`, which, unlike Express's JSON parser, rejects values that JavaScript would silently
+ * alter. Apart from credentials, which are small, a body is read only after the request is admitted. Otherwise the
+ * route sends the rejection.
  */
 export function jsonBodyMiddleware(limits: BodyLimits, admit: Admission = () => Promise.resolve()): RequestHandler[] {
   const readAny = bodyReader({ ...limits, inflate: true, outerLevels: 1 });
@@ -52,7 +52,7 @@ export function jsonBodyMiddleware(limits: BodyLimits, admit: Admission = () => 
   const readChangeset = bodyReader({
     ...limits,
     inflate: true,
-    // The body, its list of items, and the item.
+    // The body, its `items` array, and the item.
     outerLevels: 3,
     maxRequestBytes: Math.max(maxRequestBytes, maxChangesetBytes),
   });
@@ -88,7 +88,7 @@ function bodyReader(limits: ReaderLimits): RequestHandler {
         request,
         response,
         new Rejected('unsupported-media-type', {
-          detail: `The body is ${describeType(request.headers['content-type'])}; send application/json in UTF-8.`,
+          detail: `Unsupported Content-Type (${describeType(request.headers['content-type'])}). Send application/json in UTF-8.`,
         }),
       );
     }
@@ -113,8 +113,8 @@ const leaveToHandler: RequestHandler = (request, _response, next) =>
   acceptBody(request, new Uint8Array(), undefined, next);
 
 /**
- * Answers 408 and closes the connection when the time is over before the body is complete. Call the result when the
- * body has ended; it tells whether that was in time.
+ * Responds with 408 and closes the connection if the deadline passes before the body is complete. Call the returned
+ * function when the body ends; it returns whether the body arrived in time.
  */
 function giveUpInTime(request: Request, response: Response): () => boolean {
   let isLate = false;
@@ -132,7 +132,7 @@ function giveUpInTime(request: Request, response: Response): () => boolean {
   };
 }
 
-/** A body of unknown length is refused as soon as it is too long, not at its end. */
+/** Rejects a body of unknown length as soon as it exceeds the limit. */
 function refuseOnceTooLarge(request: Request, response: Response, limits: BodyLimits): void {
   let length = 0;
   const count = (chunk: Uint8Array): void => {
@@ -145,7 +145,7 @@ function refuseOnceTooLarge(request: Request, response: Response, limits: BodyLi
 }
 
 const tooLarge = ({ maxRequestBytes }: BodyLimits): Rejected =>
-  new Rejected('payload-too-large', { detail: `The body is larger than ${maxRequestBytes} bytes.` });
+  new Rejected('payload-too-large', { detail: `The request body is larger than ${maxRequestBytes} bytes.` });
 
 function parse(request: Request, response: Response, next: NextFunction, limits: ReaderLimits): void {
   const bytes = Buffer.isBuffer(request.body) ? (request.body as Uint8Array) : new Uint8Array();
@@ -179,7 +179,7 @@ const hasBody = (request: Request): boolean =>
 const isPlain = ({ headers }: Request): boolean =>
   (headers['content-encoding'] ?? 'identity').toLowerCase() === 'identity';
 
-/** The same error as the body parser of Express throws. */
+/** Mimics the error that Express's body parser throws. */
 const encoded = { type: 'encoding.unsupported', accepted: 'none' };
 
 const isJson = (type: string | undefined): boolean =>
@@ -187,13 +187,13 @@ const isJson = (type: string | undefined): boolean =>
   /^application\/(?:[a-z0-9.+-]+\+)?json\s*(?:;\s*charset\s*=\s*"?utf-8"?\s*)?$/i.test(type.trim());
 
 /**
- * Describes the media type for a message. Anything else in the header may be a credential by mistake, so it is not
- * repeated.
+ * Describes the Content-Type for an error message. Echoes only a well-formed media type, because anything else may be a
+ * misplaced credential.
  */
 function describeType(type: string | undefined): string {
-  if (type === undefined) return 'of no declared type';
+  if (type === undefined) return 'missing';
   const isType = /^[a-z]+\/[a-z0-9.+-]{1,80}\s*(?:;\s*charset\s*=\s*"?[\w-]{1,20}"?\s*)?$/i.test(type);
-  return isType ? JSON.stringify(type) : 'not of a media type that is known here';
+  return isType ? JSON.stringify(type) : 'malformed';
 }
 
 function bodyRejection(error: unknown, limits: BodyLimits): Rejected {
@@ -202,12 +202,14 @@ function bodyRejection(error: unknown, limits: BodyLimits): Rejected {
       return tooLarge(limits);
     case 'encoding.unsupported':
       return new Rejected('unsupported-media-type', {
-        detail: `The Content-Encoding is not supported; send ${(error as { accepted?: string }).accepted ?? 'gzip, deflate, br or none'}.`,
+        detail:
+          'Unsupported Content-Encoding. Accepted encodings: ' +
+          `${(error as { accepted?: string }).accepted ?? 'gzip, deflate, br or none'}.`,
       });
     case 'request.aborted':
     case 'request.size.invalid':
       return new Rejected('request-timeout');
     default:
-      return new Rejected('malformed-json', { detail: 'The body could not be decoded.' });
+      return new Rejected('malformed-json', { detail: 'The request body could not be decoded.' });
   }
 }

@@ -1,15 +1,15 @@
 import type { NextFunction, Request, Response } from 'express';
 
 /**
- * Requests that may start in one turn of the event loop. Fewer cost more turns and throughput, more make a turn long;
- * measured with a mixed load at 64 connections, see docs/reference/performance.md.
+ * Requests started per event loop iteration. A lower value costs throughput, and a higher one makes iterations long.
+ * Measured with a mixed load at 64 connections; see docs/reference/performance.md.
  */
 const startsPerTurn = 12;
 
 /**
- * Starts requests a few at a time, in order. Each trip to the database or the log waits for a turn of the event loop.
- * If a burst of requests starts in one turn, that turn lasts as long as all of them together, and a request with five
- * trips waits for five such turns.
+ * Starts requests in order, a few per event loop iteration. Each round trip to the database or the log waits for one
+ * iteration. If a whole burst started at once, every iteration would last as long as the burst, and a request with five
+ * round trips would wait for five of them.
  */
 export function pacedRequests(limit = startsPerTurn) {
   const waiting: NextFunction[] = [];

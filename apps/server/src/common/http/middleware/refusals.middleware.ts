@@ -6,10 +6,10 @@ import type { X509Certificate } from 'node:crypto';
 import type { TLSSocket } from 'node:tls';
 import type { ContextRequest } from '../request-context';
 
-/** Other routes (probes, metrics, documents) need no state. Express finds a route regardless of case. */
+/** Other routes (probes, metrics, docs) need no state. The match ignores case, as Express's routing does. */
 const needsState = (path: string): boolean => /^\/(?:v1|console\/session)(?:\/|$)/i.test(path);
 
-/** Refuses requests while the node has no state yet, or must not serve it any more. */
+/** Rejects requests while the node has not loaded its state, or must no longer serve it. */
 export function requireReadiness(readiness: Pick<Readiness, 'reason'>): RequestHandler {
   return (request: Request, response: Response, next: NextFunction) => {
     const { reason } = readiness;
@@ -18,12 +18,12 @@ export function requireReadiness(readiness: Pick<Readiness, 'reason'>): RequestH
   };
 }
 
-/** Probes and Prometheus call these inside the cluster, without the proxy. They reveal no secret. */
+/** Probes and Prometheus call these directly, bypassing the proxy. They reveal no secrets. */
 const plainPaths: ReadonlySet<string> = new Set(['/health', '/ready', '/metrics']);
 
 /**
- * Refuses requests that a client sent over plain HTTP. There is no redirect: the credential has already been exposed,
- * and a client that follows redirects would not notice and expose it with every request.
+ * Rejects requests sent over plain HTTP. It does not redirect: the credential is already exposed, and a client that
+ * follows redirects would keep exposing it without noticing.
  */
 export function requireHttps(): RequestHandler {
   return (request: Request, response: Response, next: NextFunction) => {
@@ -34,13 +34,13 @@ export function requireHttps(): RequestHandler {
 }
 
 /**
- * The routes for services and probes, and those without secrets. Everything else is the admin API, however its path is
- * written.
+ * Routes for services and probes, and routes that reveal no secrets. Any other path counts as the admin API, however it
+ * is spelled.
  */
 const open =
   /^\/(?:v1\/(?:read|watch)(?:\/|$)|health$|ready$|metrics$|problems(?:\/|$)|docs(?:\/|$)|openapi\.(?:json|yaml)$)/;
 
-/** Requires a client certificate for the admin API: a second factor besides password or token. */
+/** Requires a client certificate for the admin API, as a second factor in addition to a password or token. */
 export function requireClientCertificate(): RequestHandler {
   return (request: Request, response: Response, next: NextFunction) => {
     if (open.test(request.path)) return next();
@@ -54,13 +54,12 @@ export function requireClientCertificate(): RequestHandler {
   };
 }
 
-/** Node calls a resumed TLS 1.3 session authorized even without a certificate, so this also looks for one. */
+/** Node reports a resumed TLS 1.3 session as authorized even without a certificate, so check that there is one. */
 const certificateOf = (socket: TLSSocket): X509Certificate | undefined =>
   socket.authorized ? socket.getPeerX509Certificate() : undefined;
 
 /**
- * The e-mail addresses in the certificate: from the alternative names, or from the subject, where older authorities put
- * them.
+ * Returns the certificate's email addresses, from its alternative names or from the subject, where older CAs put them.
  */
 export const emailsIn = ({ subject, subjectAltName = '' }: X509Certificate): readonly string[] =>
   [...`${subjectAltName}\n${subject}`.matchAll(/(?:^|, )(?:email:|emailAddress=)([^\s,]+)/gm)].map(([, email = '']) =>

@@ -20,8 +20,8 @@ async function headersWith(middleware: RequestHandler, { trustProxy, proto }: Wa
   return headers;
 }
 
-describe('the security headers', () => {
-  it('are those of helmet, with a policy that lets no page name another base, nor change what comes over HTTP', async () => {
+describe('securityHeaders', () => {
+  it("matches helmet's defaults, except for base-uri and upgrade-insecure-requests", async () => {
     const overHttps = { trustProxy: 1, proto: 'https' };
     const { 'content-security-policy': ours, ...rest } = await headersWith(securityHeaders(), overHttps);
     const { 'content-security-policy': helmets, ...others } = await headersWith(helmet(), overHttps);
@@ -38,11 +38,11 @@ describe('the security headers', () => {
 
   const ways: readonly (readonly [string, Way, boolean])[] = [
     ['over HTTP', {}, false],
-    ['over HTTP, though the client says HTTPS and no proxy is trusted', { proto: 'https' }, false],
-    ['through a trusted proxy that was asked over HTTP', { trustProxy: 1, proto: 'http' }, false],
-    ['through a trusted proxy that was asked over HTTPS', { trustProxy: 1, proto: 'https' }, true],
+    ['when an untrusted client claims HTTPS', { proto: 'https' }, false],
+    ['when a trusted proxy reports HTTP', { trustProxy: 1, proto: 'http' }, false],
+    ['when a trusted proxy reports HTTPS', { trustProxy: 1, proto: 'https' }, true],
   ];
-  it.each(ways)('%s: whether they insist on HTTPS for the future', async (_what, way, insists) => {
+  it.each(ways)('sends HSTS only for HTTPS: %s', async (_what, way, insists) => {
     const headers = await headersWith(securityHeaders(), way);
     expect('strict-transport-security' in headers).toBe(insists);
     expect(headers['x-content-type-options']).toBe('nosniff');

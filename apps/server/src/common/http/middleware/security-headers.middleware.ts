@@ -9,7 +9,7 @@ const policy = {
 };
 
 /**
- * The headers of helmet are the same for every response, so they are computed once, not by thirteen functions per
+ * Helmet's headers are the same for every response, so compute them once instead of running thirteen functions per
  * request.
  */
 function recordHeaders(): readonly Header[] {
@@ -28,16 +28,16 @@ const isForHttps = ([name]: Header): boolean => name === 'Strict-Transport-Secur
 const headers = recordHeaders();
 const httpsHeaders = headers.filter(isForHttps);
 
-/** The headers of every response. */
+/** Headers for every response. */
 export const plainHeaders: readonly Header[] = headers.filter((header) => !isForHttps(header));
 
-/** The headers of every response over HTTPS. */
+/** Headers for every HTTPS response. */
 export const headersOverTls: readonly Header[] = headers;
 
 export function securityHeaders(): RequestHandler {
   return (request, response, next) => {
     for (const [name, value] of plainHeaders) response.setHeader(name, value);
-    // RFC 6797, 7.2: never over HTTP. With TRUST_PROXY the proxy says what the client used.
+    // Never send HSTS over HTTP (RFC 6797, 7.2). With TRUST_PROXY, the proxy reports the client's protocol.
     if (request.secure) for (const [name, value] of httpsHeaders) response.setHeader(name, value);
     next();
   };

@@ -54,23 +54,23 @@ async function readSlowly(): Promise<{ received: number; ms: number; longestPaus
   return { received, ms: last - began, longestPause };
 }
 
-describe('an answer', () => {
-  it('that nobody reads is thrown away with its connection', async () => {
+describe('slowReaders', () => {
+  it('closes the connection of a client that does not read its response', async () => {
     const { client, served } = await asking('/large');
     await once(served, 'close');
     expect(served.bytesWritten).toBeGreaterThan(0);
     client.destroy();
   });
 
-  it('that is read slowly arrives, although it takes longer than a reader may be idle', async () => {
-    // This process is both sides: what it did not read because it stood still itself says nothing.
+  it('delivers a slowly read response that takes longer than the idle timeout', async () => {
+    // This process is both client and server, so retry if the process itself stalled.
     let read = await readSlowly();
     for (let attempt = 1; attempt < 10 && read.longestPause > idleMs / 2; attempt++) read = await readSlowly();
     expect(read.received).toBeGreaterThan(large.length);
     expect(read.ms).toBeGreaterThan(idleMs);
   });
 
-  it('that takes long to make arrives too', async () => {
+  it('does not time out while the handler is still working', async () => {
     const { client } = await asking('/late');
     let text = '';
     client.setEncoding('utf8').on('data', (chunk: string) => (text += chunk));

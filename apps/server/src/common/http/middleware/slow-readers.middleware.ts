@@ -2,8 +2,8 @@ import type { RequestHandler } from 'express';
 import type { ServerResponse } from 'node:http';
 
 /**
- * Closes connections whose clients do not read their response, because it waits in memory. The time starts again
- * whenever some of it was sent; a handler that is still working may take as long as it needs.
+ * Closes the connection when a client stops reading its response, which would otherwise stay in memory. The timer
+ * restarts whenever data is sent, and does not apply while the handler is still working.
  */
 export function slowReaders(idleMs: number): RequestHandler {
   return (_request, response, next) => {
