@@ -25,9 +25,10 @@ export class ActivityController {
   @Requires(anyUser)
   @ApiOperation({
     operationId: 'listActivity',
-    summary: 'What was changed, newest first',
+    summary: 'List recent changes',
     description:
-      'Changes of configs, alone or together, in the projects and environments in which you have a role: who, when, why, and the values before and after.',
+      'Returns config changes and changesets, newest first, from the projects and environments where you have a ' +
+      'role. Each entry includes the author, time, note, and the old and new values.',
   })
   @Reads(PageOf(ActivityDto), { list: true, problems: ['project-not-found', 'cluster-upgrading'] })
   list(@Query() query: ActivityQuery, @Ctx() context: RequestContext) {
@@ -39,9 +40,11 @@ export class ActivityController {
   @Requires(anyUser)
   @ApiOperation({
     operationId: 'proposeUndo',
-    summary: 'What undoes a change',
+    summary: 'Preview the undo of a change',
     description:
-      'Writes nothing: answers the changes, which can be sent as a changeset or left as a request. Values that somebody has changed since stay as they are. Members of a project that it touched.',
+      'Returns the changes that would undo this one, without applying them. Submit them as a changeset or a ' +
+      'change request. Values that were modified later are left unchanged. Requires a role in an affected ' +
+      'project.',
   })
   @Reads(ProposedChangesDto, { problems: ['changeset-not-found', 'cluster-upgrading'] })
   proposeUndo(@Param('index', LogIndexPipe) index: number, @Ctx() context: RequestContext) {

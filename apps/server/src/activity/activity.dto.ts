@@ -13,7 +13,7 @@ const actorId = { example: '0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11' };
 export class ActivityQuery extends PageQuery {
   @ApiPropertyOptional({
     ...projectId,
-    description: 'Only changes of this project and of those of its environments in which you have a role.',
+    description: 'Only return changes in this project and in its environments where you have a role.',
   })
   @IsOptional()
   @IsString()
@@ -23,13 +23,13 @@ export class ActivityQuery extends PageQuery {
   @ApiPropertyOptional({
     format: 'date-time',
     example: '2026-01-31T12:00:00Z',
-    description: 'At or after this time (RFC 3339).',
+    description: 'Only return changes made at or after this time (RFC 3339).',
   })
   @IsOptional()
   @IsMoment()
   readonly since?: string;
 
-  @ApiPropertyOptional({ ...actorId, description: 'Only what this user has changed.' })
+  @ApiPropertyOptional({ ...actorId, description: 'Only return changes made by this user.' })
   @IsOptional()
   @IsString()
   @MaxLength(200)
@@ -37,7 +37,7 @@ export class ActivityQuery extends PageQuery {
 }
 
 export class ActivityItemDto extends ChangesetItemDto {
-  @ApiProperty({ type: [ShownChangeDto], maxItems: 5, description: 'The first values that it has changed.' })
+  @ApiProperty({ type: [ShownChangeDto], maxItems: 5, description: 'The first few changed values.' })
   readonly changes: readonly ShownChangeDto[];
 }
 
@@ -45,22 +45,28 @@ export class UndoDto {
   @ApiProperty({
     example: true,
     description:
-      'Nothing of it was changed since, so all of it goes back to what it was. Otherwise later changes stay, value by value.',
+      'True if none of the configs was modified later, so the undo restores them exactly. Otherwise, values that ' +
+      'were modified later are left unchanged.',
   })
   readonly isExact: boolean;
 
-  @ApiProperty({ example: false, description: 'Somebody else has to approve it: leave it as a request.' })
+  @ApiProperty({ example: false, description: 'Whether the undo needs approval. If so, open a change request.' })
   readonly needsApproval: boolean;
 }
 
 export class ActivityDto {
-  @ApiProperty({ type: 'integer', example: 42, description: 'The log index of the change, which names it.' })
+  @ApiProperty({ type: 'integer', example: 42, description: 'The log index that identifies the change.' })
   readonly index: number;
 
   @ApiProperty({ format: 'date-time', example: '2026-01-31T12:00:00.000Z' })
   readonly at: string;
 
-  @ApiProperty({ type: String, nullable: true, ...actorId, description: 'Null for the node itself.' })
+  @ApiProperty({
+    type: String,
+    nullable: true,
+    ...actorId,
+    description: 'The ID of the author, or null for a change made by the system.',
+  })
   readonly actorId: string | null;
 
   @ApiProperty(nameProperty)
@@ -70,46 +76,59 @@ export class ActivityDto {
     type: String,
     nullable: true,
     example: null,
-    description: 'Of configs that were changed together; null for a change of one.',
+    description: 'The ID of the changeset, or null for a single-config change.',
   })
   readonly changesetId: string | null;
 
-  @ApiProperty({ type: String, nullable: true, example: null, description: 'Of the changeset.' })
+  @ApiProperty({ type: String, nullable: true, example: null, description: 'The title of the changeset, if any.' })
   readonly title: string | null;
 
-  @ApiProperty({ type: String, nullable: true, example: 'The provider moves on Monday.', description: 'Why.' })
+  @ApiProperty({
+    type: String,
+    nullable: true,
+    example: 'Switch to the new payment provider.',
+    description: 'The reason for the change.',
+  })
   readonly note: string | null;
 
-  @ApiProperty({ type: [AuditPlaceDto], description: 'Where it was, as far as you have a role there.' })
+  @ApiProperty({ type: [AuditPlaceDto], description: 'The affected projects and environments where you have a role.' })
   readonly places: readonly AuditPlaceDto[];
 
-  @ApiProperty({ type: 'integer', minimum: 1, example: 1, description: 'How many configs it has changed there.' })
+  @ApiProperty({ type: 'integer', minimum: 1, example: 1, description: 'The number of configs changed in `places`.' })
   readonly configs: number;
 
   @ApiProperty({
     type: [ActivityItemDto],
     maxItems: 5,
-    description: 'The first of these configs, with the first five values that were changed, of all together.',
+    description: 'The first few changed configs, with at most five changed values in total.',
   })
   readonly items: readonly ActivityItemDto[];
 
-  @ApiProperty({ example: false, description: 'Whether more was changed than `items` shows.' })
+  @ApiProperty({ example: false, description: 'Whether the change includes more than is listed in `items`.' })
   readonly hasMore: boolean;
 
-  @ApiProperty({ type: String, nullable: true, example: null, description: 'The changeset that undid this one.' })
+  @ApiProperty({
+    type: String,
+    nullable: true,
+    example: null,
+    description: 'The ID of the changeset that reverted this one.',
+  })
   readonly revertedBy: string | null;
 
   @ApiProperty({
     example: false,
     description:
-      'What was there before is back: a changeset undid this one, or the next change of each config brought it back.',
+      'Whether the change was undone, either by a revert or because the next version of each config restored its ' +
+      'previous content.',
   })
   readonly isUndone: boolean;
 
   @ApiProperty({
     type: UndoDto,
     nullable: true,
-    description: 'How you can undo it, with `POST /v1/activity/{index}/undo`. Null if you cannot, or if it is undone.',
+    description:
+      'Details for undoing the change with `POST /v1/activity/{index}/undo`. Null if you cannot undo it or it is ' +
+      'already undone.',
   })
   readonly undo: UndoDto | null;
 }

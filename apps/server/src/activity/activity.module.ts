@@ -6,7 +6,7 @@ import { ActivityController } from './activity.controller';
 import { ActivityService } from './activity.service';
 import { UndoService } from './undo.service';
 
-/** What was changed where the reader has a role, and how to undo it. */
+/** The activity feed: recent changes in the caller's projects, and how to undo them. */
 @Module({
   imports: [ConfigsModule, ChangesetsModule, EnvironmentsModule],
   controllers: [ActivityController],

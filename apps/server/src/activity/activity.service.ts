@@ -29,17 +29,17 @@ import { madeChangesAt } from './made-changes';
 import { newestChanges } from './newest-changes';
 import { undoOf } from './undo.rules';
 
-/** Of the configs whose contents are in memory at once. */
+/** Limits how many config contents are held in memory at a time. */
 const atOnce = { items: 25, size: 25 } as const;
 
-/** What the reader may know of a change. */
+/** A change, filtered to the projects that the caller can see. */
 interface SeenChange extends MadeChange {
   readonly seen: readonly AppliedItem[];
-  /** The first ones, whose values are shown. */
+  /** The first few visible items. Only these include a diff in the response. */
   readonly first: readonly AppliedItem[];
 }
 
-/** Lists the changes of configs in all projects that the reader sees. */
+/** Lists config changes across all projects that the caller can see. */
 @Injectable()
 export class ActivityService {
   constructor(
@@ -51,7 +51,7 @@ export class ActivityService {
     @Inject(ENVIRONMENT) private readonly environment: Pick<Environment, 'maxResponseBytes'>,
   ) {}
 
-  /** Changes that are made while somebody reads the pages are on none of them. */
+  /** Changes made after the first page was fetched do not appear on later pages. */
   async list(query: ActivityQuery, context: RequestContext): Promise<Page<ActivityDto>> {
     this.consensus.requireUnderstood(applyChangeset);
     const { limit, cursor, since, actorId } = query;
@@ -74,7 +74,7 @@ export class ActivityService {
     );
   }
 
-  /** Those that are there now. */
+  /** Returns the IDs of the projects to search. Deleted projects are excluded. */
   #projectsOf({ projectId }: ActivityQuery, visible: VisibleProjects, context: RequestContext): readonly string[] {
     const { state } = this.consensus;
     if (projectId === undefined) return visible ? [...visible] : Array.from(state.of(projects).all(), ({ id }) => id);
@@ -138,7 +138,7 @@ export class ActivityService {
   }
 }
 
-/** Of a changeset in several projects, what the reader has asked for comes first. */
+/** For a changeset that spans projects, items from the requested projects are listed first. */
 const seenBy =
   (visible: VisibleProjects, wanted: ReadonlySet<string>) =>
   (change: MadeChange): SeenChange => {

@@ -3,19 +3,19 @@ import { presentAt } from '../changesets/changeset-history';
 import type { AppliedItem } from '../changesets/changeset-payload';
 import type { ChangePlace } from './newest-changes';
 
-/** One entry of the log that changed configs. */
+/** A log entry that changed one or more configs. */
 export interface MadeChange {
   readonly index: number;
   readonly createdAt: string;
   readonly createdBy: string | null;
   readonly note: string | null;
-  /** Null for a config that was changed alone. */
+  /** Null for a single-config change. */
   readonly changeset: { readonly id: string; readonly title: string; readonly revertedBy: string | null } | null;
-  /** Only a secret has got a new value, and the configs that refer to it their next version. */
+  /** True for a secret rotation, which only bumps the version of the configs that reference the secret. */
   readonly isOfSecret: boolean;
-  /** What was there before it is back: by its undo, or by the next change of the config. */
+  /** True if the change was reverted, or the next version of each config restored the previous content. */
   readonly isUndone: boolean;
-  /** Without those that changed nothing. */
+  /** Excludes no-op items. */
   readonly items: readonly AppliedItem[];
 }
 
@@ -24,12 +24,12 @@ const neighbours = `LEFT JOIN config_revisions AS before
   LEFT JOIN config_revisions AS next
     ON next.project_id = made.project_id AND next.key = made.key AND next.version = made.version + 1`;
 
-/** The next version is as the one before. A config that is not there has no content. */
+/** True if the next version equals the previous one. A deleted or missing config has NULL content. */
 const isBack = `next.version IS NOT NULL
       AND next.content IS NOT DISTINCT FROM before.content AND (next.content IS NULL OR next.schema_id = before.schema_id)
       AND (made.content IS DISTINCT FROM before.content OR made.schema_id <> before.schema_id)`;
 
-/** An entry that is no changeset has changed one config, or all that refer to a secret. */
+/** An entry other than a changeset changes either one config or all configs that reference a secret. */
 const revisionsAt = `SELECT made.project_id AS "projectId", made.key, made.operation, made.version, made.mod_index AS index, made.note,
     made.created_at AS "createdAt", made.created_by AS "createdBy", records.subject_type = 'secret' AS "isOfSecret",
     ${isBack} AS "isUndone"
@@ -37,7 +37,7 @@ const revisionsAt = `SELECT made.project_id AS "projectId", made.key, made.opera
   JOIN config_revisions AS made USING (project_id, mod_index) JOIN audit_records AS records ON records.index = made.mod_index
   ${neighbours}`;
 
-/** Changesets of which every config is back. Looks at no more than the first config that is not. */
+/** Finds changesets whose configs were all restored. Stops at the first config that was not. */
 const takenBack = `SELECT wanted.index FROM unnest($1::bigint[]) AS wanted(index) WHERE (
     SELECT true FROM changeset_items AS items JOIN config_revisions AS made USING (project_id, key, version)
       ${neighbours}
@@ -68,7 +68,7 @@ async function aloneAt(
   return found;
 }
 
-/** In the order of the places. */
+/** Loads the changes at the given locations, preserving their order. */
 export async function madeChangesAt(
   transaction: EntityManager,
   places: readonly ChangePlace[],

@@ -7,7 +7,7 @@ import { newestChanges } from './newest-changes';
 const changes = 60_000;
 const wanted = { projectIds: ['project-1'], range: { after: 0, below: changes + 1 }, limit: 3, actorId: 'user-7' };
 
-describe('the newest changes of a user', () => {
+describe('newestChanges', () => {
   let database: TestDatabase;
   let dataSource: DataSource;
 
@@ -29,7 +29,7 @@ describe('the newest changes of a user', () => {
     await database.drop();
   });
 
-  it('are found without a look at all other changes', async () => {
+  it("finds a user's changes without scanning everyone else's", async () => {
     const query = jest.spyOn(dataSource.manager, 'query');
     const found = await newestChanges(dataSource.manager, wanted);
     expect(found.map(({ index }) => index)).toEqual([59_957, 59_907, 59_857]);

@@ -1,25 +1,25 @@
 import type { EntityManager } from 'typeorm';
 import type { IndexBounds } from '../consensus/record-lists';
 
-/** Where something was changed; null for a changeset, which names its projects itself. */
+/** Locates a change in the log. `projectId` is null for a changeset, whose items carry the project IDs. */
 export interface ChangePlace {
   readonly index: number;
   readonly projectId: string | null;
 }
 
-/** Each project is walked along its index, from the newest change on. */
+/** Scans each project's index backwards from its newest change. */
 const newestOfEach = `SELECT project.id AS "projectId", newest.mod_index AS index FROM unnest($1::text[]) AS project(id), LATERAL (
     SELECT mod_index FROM config_revisions WHERE project_id = project.id AND mod_index > $2 AND mod_index < $3
       GROUP BY mod_index ORDER BY mod_index DESC LIMIT $4
   ) AS newest`;
 
-/** A changeset may have changed several of the projects. */
+/** Groups by log index, because one changeset can span several of the projects. */
 const newestOfAll = `SELECT min("projectId") AS "projectId", index FROM (${newestOfEach}) AS found
   GROUP BY index ORDER BY index DESC LIMIT $4`;
 
 /**
- * Revisions have no index by user, audit records do. `EXISTS` in place of the inner queries would let PostgreSQL read all
- * revisions first.
+ * Queries the audit log because revisions are not indexed by user. The subqueries avoid `EXISTS`, which would allow
+ * PostgreSQL to scan all revisions first.
  */
 const newestOfActor = `SELECT project_id AS "projectId", index FROM audit_records
   WHERE actor_id = $5 AND index > $2 AND index < $3 AND outcome = 'applied' AND (
@@ -43,7 +43,7 @@ export interface WantedChanges {
   readonly actorId?: string | undefined;
 }
 
-/** The newest changes in any of these projects, newest first. */
+/** Returns the most recent changes in the given projects, newest first. */
 export async function newestChanges(
   transaction: EntityManager,
   { projectIds, range: { after, below }, limit, actorId }: WantedChanges,
@@ -55,7 +55,7 @@ export async function newestChanges(
   if (actorId !== undefined) return find(newestOfActor, projectIds, limit, actorId);
   let chosen = projectIds;
   if (projectIds.length > limit) {
-    // Only those matter whose last change is among the newest.
+    // Narrow the search to the projects that were changed most recently.
     const last = await find(newestOfEach, projectIds, 1);
     const oldest = last.filter(({ index }, at) => index !== last[at - 1]?.index).at(limit - 1)?.index ?? 0;
     chosen = last.flatMap(({ projectId, index }) => (projectId !== null && index >= oldest ? [projectId] : []));

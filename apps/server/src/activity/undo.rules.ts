@@ -10,7 +10,10 @@ import type { ProtectionEntity } from '../projects/protection.entity';
 import { protectionOf } from '../projects/protection.rules';
 import type { UndoDto } from './activity.dto';
 
-/** Null if the caller could not make the change that undoes these. `now` is the time of the log. */
+/**
+ * Describes how the caller can undo these items, or returns null if the caller lacks the required roles. `now` is the
+ * log's clock.
+ */
 export function undoOf(state: StateView, caller: Caller, items: readonly AppliedItem[], now: string): UndoDto | null {
   const places = items.map(({ projectId, operation }) => {
     const isOfValues = operation === 'update' || operation === 'rollback';
@@ -25,7 +28,7 @@ export function undoOf(state: StateView, caller: Caller, items: readonly Applied
   return { isExact, needsApproval };
 }
 
-/** For a while, whoever could change a protected project takes back its last change without approval. */
+/** In a protected project, a config's last change can be undone without approval during the undo window. */
 function isUndoneAlone(state: StateView, protection: ProtectionEntity, item: AppliedItem, at: string): boolean {
   const { projectId, key } = item;
   const last = state.of(undoableChanges).find('config', projectId, key);

@@ -17,13 +17,13 @@ import { TextMerge } from '../environments/merge/text-merge';
 import { projects } from '../projects/projects.table';
 import { takeBack } from '../requests/taken-back';
 
-/** The audit record names what was changed alone; a changeset has a row of its own. */
+/** A single-config change is identified by its audit record. A changeset has its own row. */
 const changeAt = `SELECT changesets.id AS "changesetId", records.project_id AS "projectId", records.subject_id AS key,
     records.version_after AS version
   FROM audit_records AS records LEFT JOIN changesets USING (index)
   WHERE index = $1 AND outcome = 'applied' AND (changesets.id IS NOT NULL OR subject_type = 'config')`;
 
-const unknownChange = 'No change of configs has this number, or it touched no project that you can see.';
+const unknownChange = 'No config change has this index, or you do not have access to its projects.';
 
 interface ChangeAt {
   readonly changesetId: string | null;
@@ -32,7 +32,7 @@ interface ChangeAt {
   readonly version: number | null;
 }
 
-/** Tells what has to be changed so that nothing is left of an earlier change. */
+/** Computes the changes needed to undo an earlier change. */
 @Injectable()
 export class UndoService {
   constructor(
@@ -55,7 +55,7 @@ export class UndoService {
     );
     if (found && found.changesetId !== null) {
       const { items, isPartial } = await this.changesets.find(found.changesetId, context);
-      if (isPartial) reject('forbidden', 'It also changed configs of projects that you may not see.');
+      if (isPartial) reject('forbidden', 'This change also affects projects that you do not have access to.');
       return items.filter(({ version, previousVersion }) => version !== previousVersion);
     }
     const { projectId = null, key = '', version = null } = found ?? {};

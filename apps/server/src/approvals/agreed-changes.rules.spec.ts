@@ -12,7 +12,7 @@ import { changeRequests, undoableChanges } from './approvals.table';
 const hourMs = 3_600_000;
 const urgent = (id: string) => ({ emergency: { id, reason: 'Checkout is down.' } });
 
-/** What a user does alone, with a config of p1. */
+/** Adds shortcuts for changing the configs of project p1. */
 class Lone extends RequestMachine {
   update(
     key: string,
@@ -24,7 +24,7 @@ class Lone extends RequestMachine {
     return toldBy(this.machine.attempt(updateConfig, { ...item, ...how } as never, { actor, ...more }));
   }
 
-  /** Changed by an approved request. */
+  /** Changes a config through an approved change request. */
   agree(key: string, content: string, item = this.change(key, content), [author, other] = ['editor', 'other']): void {
     const request = this.wanted(`${key}=${content}`, [item]);
     const steps = [this.open(request, author), this.approve(request, other), this.publish(request, { actor: author })];
@@ -37,8 +37,8 @@ class Lone extends RequestMachine {
 }
 const refused = expect.stringContaining('approval-required');
 
-describe('an undo in a protected project', () => {
-  it('brings back exactly what the last change has replaced, once', () => {
+describe('undo in a protected project', () => {
+  it('allows restoring exactly the previous content, once', () => {
     const lone = new Lone({});
     expect(lone.update('a', '2')).toEqual(refused);
     lone.agree('a', '2');
@@ -51,7 +51,7 @@ describe('an undo in a protected project', () => {
     expect(lone.marks).toEqual([]);
   });
 
-  it('also removes what was created, and creates what was deleted', () => {
+  it('allows deleting a created config and recreating a deleted one', () => {
     const lone = new Lone({});
     const admins: [string, string] = ['admin', 'root'];
     const as = { actor: 'admin' };
@@ -66,7 +66,7 @@ describe('an undo in a protected project', () => {
     expect(lone.marks).toEqual([]);
   });
 
-  it('has its hours, none if there are none, and is forgotten with a later change', () => {
+  it('expires after the undo window, is pruned by a later change, and is disabled by undoHours 0', () => {
     const lone = new Lone({ undoHours: 1 });
     const begun = Date.UTC(2026, 0, 2);
     lone.update('b', '2', { actor: 'admin', at: begun }, urgent('e1'));
@@ -80,7 +80,7 @@ describe('an undo in a protected project', () => {
     expect(lone.update('a', '2')).toEqual(refused);
   });
 
-  it('has the hours of now, also for a change from before', () => {
+  it('applies the current undo window to earlier changes', () => {
     const lone = new Lone({ undoHours: 24 });
     lone.agree('a', '2');
     lone.protect({ undoHours: 0 });
@@ -94,7 +94,7 @@ describe('an undo in a protected project', () => {
     expect(toldBy(lone.machine.attempt(createConfig, reborn, { actor: 'admin' }))).toEqual(refused);
   });
 
-  it('concerns no change that was made while the project was open', () => {
+  it('does not cover changes made while the project was unprotected', () => {
     const lone = new Lone({});
     lone.agree('a', '2');
     lone.machine.run(liftProtection, { projectId: 'p1' }, root);
@@ -104,8 +104,8 @@ describe('an undo in a protected project', () => {
   });
 });
 
-describe('an emergency', () => {
-  it('is for those whom the project names, and is listed until somebody has looked', () => {
+describe('emergency changes', () => {
+  it('require the configured role and are recorded for acknowledgement', () => {
     const lone = new Lone({});
     expect(lone.update('a', '2', {}, urgent('e1'))).toContain('This needs the role admin');
     expect(lone.update('a', '2', { actor: 'admin' }, urgent('e2'))).toBe('applied');
@@ -118,7 +118,7 @@ describe('an emergency', () => {
     expect(lone.update('a', '4', { actor: 'root' }, urgent('e4'))).toContain('ever');
   });
 
-  it('is for no program, whosever token it has', () => {
+  it("are rejected for API tokens, even an admin's", () => {
     const lone = new Lone({ emergency: 'editor' });
     const token = { tokenId: 't', tokenHash: 't', name: 'CI', projectId: null, role: null, ttlMs: hourMs };
     lone.machine.run(createToken, { userId: 'admin', ...token }, { actor: 'admin' });
@@ -127,7 +127,7 @@ describe('an emergency', () => {
     expect([...lone.machine.state.of(changeRequests).all()]).toEqual([]);
   });
 
-  it('of a changeset is listed once, in each project that it needed it for', () => {
+  it('record a changeset once, and only in its protected projects', () => {
     const lone = new Lone({});
     lone.protect({ emergency: 'nobody' }, 'p2');
     const both = [lone.change('a', '2'), lone.change('c', '2', 'p2')];
@@ -140,7 +140,7 @@ describe('an emergency', () => {
   });
 });
 
-it('a protected project is deleted only when its protection was lifted', () => {
+it('rejects deleting a project until its protection is removed', () => {
   const lone = new Lone({});
   const deletion = { projectId: 'p1', ifMatch: null };
   expect(toldBy(lone.machine.attempt(deleteProject, deletion, root))).toContain('Protected: p1.');

@@ -12,8 +12,8 @@ import { noteEvent } from './change-request.rules';
 import type { UndoableChangeEntity } from './undoable-change.entity';
 
 /**
- * Why a change of a protected project may pass: it was approved, it is an emergency, its time has come to an end, or only a
- * secret that it refers to got a new value.
+ * Why a change to a protected project is allowed: an approved change request, an emergency, the expiry of a temporary
+ * change, or the rotation of a referenced secret.
  */
 export type Agreement = 'request' | 'emergency' | 'end' | 'secret';
 
@@ -22,7 +22,7 @@ export interface AgreedContext extends ApplyContext {
 }
 
 export interface Emergency {
-  /** Of the request that lists it until somebody else has looked at it. */
+  /** The ID of the change request that tracks the emergency until it is acknowledged. */
   readonly id: string;
   readonly reason: string;
 }
@@ -31,7 +31,7 @@ export interface MayBeUrgent {
   readonly emergency?: Emergency;
 }
 
-/** A config with its schema, or nothing where there is none. */
+/** A config's schema and content, or undefined if the config does not exist. */
 type Value = { readonly schemaId: string; readonly content: string } | undefined;
 
 export interface ChangedValue extends MayBeUrgent {
@@ -43,8 +43,8 @@ export interface ChangedValue extends MayBeUrgent {
 }
 
 /**
- * Every way of changing a config passes here. In a protected project only what was agreed goes on, and what brings back
- * exactly what the last change has replaced.
+ * Every config write goes through this check. A protected project accepts only authorized changes, emergency changes,
+ * and an exact undo of the last change.
  */
 export function requireAgreed(state: WritableState, change: ChangedValue, context: AgreedContext): void {
   const protection = protectionOf(state, change.projectId);
@@ -59,7 +59,7 @@ export function requireAgreed(state: WritableState, change: ChangedValue, contex
   if (context.agreedBy !== 'end') keepUndoable(state, protection, change, context);
 }
 
-/** Says how to ask. */
+/** Builds a rejection that explains how to open a change request. */
 export function missingApproval({ approvals, emergency }: ProtectionEntity): Rejected {
   const people = approvals === 1 ? 'one other person' : `${approvals} other people`;
   const alone = emergency === 'nobody' ? '' : ' In an emergency, say why in "emergency".';
@@ -67,7 +67,7 @@ export function missingApproval({ approvals, emergency }: ProtectionEntity): Rej
   return new Rejected('approval-required', { detail, errors: [{ keyword: 'approval-required', message: detail }] });
 }
 
-/** Rejects whoever may not change the project without approval. */
+/** Rejects callers who may not make emergency changes in the project. */
 export function requireUrgent(protection: ProtectionEntity, state: StateView, context: Caller): void {
   const { projectId, emergency } = protection;
   if (context.token) reject('approval-required', 'A token for programs has no emergency.');
@@ -75,7 +75,7 @@ export function requireUrgent(protection: ProtectionEntity, state: StateView, co
   requireProjectRole(state, context, projectId, emergency);
 }
 
-/** Lists what was changed without approval, until somebody else has looked at it. */
+/** Records an emergency change as a change request, which stays listed until another user acknowledges it. */
 export function noteEmergency(
   state: WritableState,
   urgent: Emergency & { readonly title: string; readonly projectIds: readonly string[] },
@@ -96,16 +96,15 @@ export function noteEmergency(
 }
 
 const hourMs = 3_600_000;
-/** How many that are over are forgotten with each change: more than one, so that they get fewer. */
+/** Expired rows pruned per write. More than one, so the backlog shrinks. */
 const forgottenAtOnce = 5;
 
 const hashOf = (value: Value): string => (value ? hash('sha256', `${value.schemaId}\n${value.content}`, 'hex') : '');
 
 /**
- * Whether the last change can still be undone without approval. `held`: the config as that change has left it.
- *
- * By the hours of now: a stronger protection also counts for what was changed before it. The state does not say when a config
- * was deleted, so that one comes back alone only under the same protection.
+ * Returns whether the last change can still be undone without approval. `current` is the config after that change.
+ * The current `undoHours` applies, so shortening the window also affects earlier changes. Deletion times are not
+ * stored, so a deletion can only be undone if the protection settings have not changed since.
  */
 export function isInTime(
   last: UndoableChangeEntity,
@@ -117,7 +116,10 @@ export function isInTime(
   return held ? Date.parse(held.updatedAt) + undoHours * hourMs > atMs : modIndex < last.modIndex;
 }
 
-/** Nothing was changed since, there is still time, and the value is exactly the one before. It works once. */
+/**
+ * Returns whether the change exactly reverses the config's last change within the undo window. If so, deletes the undo
+ * record so that it cannot be used twice.
+ */
 function isUndo(
   state: WritableState,
   protection: ProtectionEntity,
@@ -131,7 +133,7 @@ function isUndo(
   return true;
 }
 
-/** The content is the same, so what could be undone before still can. */
+/** A secret rotation bumps the version without changing the content, so the undo record stays valid. */
 function followVersion(
   state: WritableState,
   { projectId, key, version }: ChangedValue,

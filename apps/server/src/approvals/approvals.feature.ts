@@ -16,7 +16,9 @@ import {
   undoableOfProject,
 } from './approvals.table';
 
-/** What the rules of configs and changesets look at. The commands and routes are those of `requests/`. */
+/**
+ * The change request tables that config and changeset rules depend on. Commands and routes are registered separately.
+ */
 export const approvalsFeature: Feature = {
   tables: [
     ...[changeRequests, requestProjects, requestTimes, endingChanges, undoableChanges],

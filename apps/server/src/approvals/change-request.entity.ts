@@ -3,7 +3,9 @@ import { safeInteger, timestamp } from '../database/columns';
 import { ProjectEntity } from '../projects/project.entity';
 import type { RoleName } from '../roles/role.entity';
 
-/** `published` is still here because its value will end, or because nobody has looked at the emergency yet. */
+/**
+ * A `published` change request stays in this table until its temporary change expires or its emergency is acknowledged.
+ */
 export type RequestState = 'open' | 'rejected' | 'failed' | 'published';
 
 @Entity({ name: 'change_requests', comment: 'Changesets that wait for approvals, for a time, or for their end.' })

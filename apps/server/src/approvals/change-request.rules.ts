@@ -24,10 +24,10 @@ import type { ChangeRequestEntity } from './change-request.entity';
 import type { ClosedState } from './closed-request.entity';
 import type { RequestEventType } from './request-event.entity';
 
-/** In one project, so that a program that leaves them by mistake fills no memory. */
+/** Per project, so that a runaway script cannot exhaust memory. */
 export const mostRequests = 500;
 
-/** A project that a request changes, and the role that this needs there. */
+/** A project affected by a change request, and the role required in that project. */
 export interface RequestPlace {
   readonly projectId: string;
   readonly role: RoleName;
@@ -39,7 +39,7 @@ export const toText = (ids: Iterable<string>): string => [...new Set(ids)].join(
 export const approvalsIn = ({ approvals }: Pick<ChangeRequestEntity, 'approvals'>): readonly string[] =>
   idsIn(approvals);
 
-/** Whoever made it, and those whose work it brings. None of them approves it. */
+/** Returns the creator and any co-authors. Authors cannot approve their own change request. */
 export const authorsOf = ({ createdBy, authors }: Pick<ChangeRequestEntity, 'createdBy' | 'authors'>) =>
   new Set([...(createdBy === null ? [] : [createdBy]), ...idsIn(authors)]);
 
@@ -48,7 +48,7 @@ export function placesOf(state: StateView, { id, projectId, role }: ChangeReques
   return [{ projectId, role }, ...others];
 }
 
-/** All that are not closed, in no particular order. */
+/** Yields the project's change requests that are not closed, in no particular order. */
 export function* requestsOf(state: StateView, projectId: string): Generator<ChangeRequestEntity> {
   yield* state.of(changeRequests).list('byProject', [projectId]);
   for (const { requestId } of state.of(requestProjects).list('byProject', [projectId])) {
@@ -57,10 +57,13 @@ export function* requestsOf(state: StateView, projectId: string): Generator<Chan
   }
 }
 
-/** Per user and project, so that a runaway script does not keep anybody else from making an emergency change. */
+/** Per user and project, so that one runaway script cannot block other users' emergency changes. */
 const maxUnacknowledged = 500;
 
-/** Unacknowledged emergencies stay in memory. Called before proposing, because the released commands have no limit. */
+/**
+ * Bounds the unacknowledged emergencies held in memory. Runs before proposing, because the released commands have no
+ * such limit.
+ */
 export function requireRoomForEmergency(state: StateView, { actorId }: Caller, projectId: string): void {
   if (!protectionOf(state, projectId)) return;
   let count = 0;
@@ -73,7 +76,7 @@ export function requireRoomForEmergency(state: StateView, { actorId }: Caller, p
     );
 }
 
-/** For whoever sees none of its projects there is no such request. */
+/** Loads a change request. Reports it as not found if the caller has no role in any of its projects. */
 export function requireRequest(state: StateView, caller: Caller, id: string): ChangeRequestEntity {
   const request = state.of(changeRequests).get(id) ?? reject('request-not-found');
   if (
@@ -84,11 +87,11 @@ export function requireRequest(state: StateView, caller: Caller, id: string): Ch
   return request;
 }
 
-/** False with a token that is limited to a project or a role. */
+/** Always false for an API token that is restricted to a project or role. */
 const isSystemAdmin = (state: StateView, caller: Caller): boolean =>
   caller.actorId !== null && !isNarrowed(caller) && isAdministratorId(state, caller.actorId);
 
-/** Whether the user could make the whole change alone, if its projects were not protected. */
+/** Returns whether the caller has every role that the change requires, ignoring project protection. */
 export function mayMake(state: StateView, caller: Caller, places: readonly RequestPlace[]): boolean {
   if (caller.actorId === null || !state.of(users).get(caller.actorId)) return false;
   if (isSuspended(state, caller.actorId)) return false;
@@ -101,24 +104,24 @@ export function mayMake(state: StateView, caller: Caller, places: readonly Reque
   });
 }
 
-/** Rejects whoever could not make the whole change. */
+/** Rejects callers who lack any of the roles that the change requires. */
 export function requireMaker(state: StateView, caller: Caller, places: readonly RequestPlace[]): void {
   if (!mayMake(state, caller, places))
     reject('forbidden', 'This needs the role in every project of the request that its changes need there.');
 }
 
-/** As many as the strictest of its projects asks for. */
+/** The strictest project determines the number of approvals. */
 export const approvalsNeeded = (state: StateView, places: readonly Pick<RequestPlace, 'projectId'>[]): number =>
   Math.max(0, ...places.map(({ projectId }) => protectionOf(state, projectId)?.approvals ?? 0));
 
-/** Those who have approved it and could still make the change now. */
+/** Returns the approvers who are not authors and still have the required roles. */
 export const validApprovals = (state: StateView, request: ChangeRequestEntity): readonly string[] => {
   const places = placesOf(state, request);
   const authors = authorsOf(request);
   return approvalsIn(request).filter((actorId) => !authors.has(actorId) && mayMake(state, { actorId }, places));
 };
 
-/** What a config shows whose present value will be taken back. */
+/** Fields present on a config whose current value is a temporary change. */
 export interface MayEnd {
   readonly until?: string;
   readonly untilBy?: string;
@@ -130,7 +133,7 @@ export function endOf(state: StateView, place: { readonly projectId: string; rea
   return request?.until ? { until: request.until, untilBy: request.id } : {};
 }
 
-/** Writes the event once for each project, whose people and webhooks are told. */
+/** Appends the event once per project, so that each project's members and webhooks are notified. */
 export function noteEvent(
   state: WritableState,
   request: ChangeRequestEntity,
@@ -154,14 +157,14 @@ function stateAfter(
   return validApprovals(state, request).length >= approvalsNeeded(state, places) ? 'approved' : 'open';
 }
 
-/** Says when the leader has to look at the request again; null for never. */
+/** Sets the time at which the leader next processes the change request. Null cancels the timer. */
 export function wakeAt(state: WritableState, requestId: string, at: string | null, { index }: ApplyContext): void {
   for (const time of state.of(requestTimes).list('byRequest', [requestId]))
     state.of(requestTimes).delete(time.at, time.requestId);
   if (at !== null) state.of(requestTimes).put({ at, requestId, modIndex: index });
 }
 
-/** Moves the request to the history, which has all that people still want to know. */
+/** Moves the change request from the in-memory state to the history table. */
 export function closeRequest(
   state: WritableState,
   { projectId: _projectId, role: _role, tokenId: _tokenId, source: _source, ...request }: ChangeRequestEntity,

@@ -6,22 +6,23 @@ import type { StateView } from '../consensus/state/state';
 import { protectionOf } from '../projects/protection.rules';
 import type { MayBeUrgent } from './agreed-changes.rules';
 
-/** The reason for a change that cannot wait for approvals, in a body or a query. */
+/** Decorates the `emergency` field of a request body or query. */
 export const TakesEmergency = () =>
   applyDecorators(
     ApiPropertyOptional({
       maxLength: 500,
       example: 'Checkout is down.',
       description:
-        'Only for a protected project: why this cannot wait for approvals. Everybody sees it, until somebody else has confirmed that they looked.',
+        'The reason for bypassing approval in a protected project. The change stays flagged for all project ' +
+        'members until another user acknowledges it.',
     }),
     IsOptional(),
     IsString(),
-    Matches(/\S/, { message: 'must say why' }),
+    Matches(/\S/, { message: 'must not be blank' }),
     MaxLength(500),
   );
 
-/** What to spread into the payload of a change of one config. Nothing where no approval is needed. */
+/** Returns the emergency fields for a single-config command, or an empty object if the project is not protected. */
 export const urgencyOf = (
   state: StateView,
   projectId: string,

@@ -27,7 +27,7 @@ const changeset = (...items: ChangesetItem[]): ApplyChangeset => ({
   ...{ changesetId: 'c1', title: 'All', note: 'why', reverts: null, items },
 });
 
-/** In p1 the configs a and b, in p2 the config c; only `root` may change both projects. */
+/** Project p1 has configs a and b, and p2 has config c. Only `root` may change both projects. */
 function aMachine(): MachineWithLog {
   const machine = aConfigMachine();
   addSchema(machine, 's1');
@@ -50,8 +50,8 @@ const refusalOf = (machine: MachineWithLog, actor: string, ...items: ChangesetIt
   return { code: outcome.code, errors: outcome.detail.errors };
 };
 
-describe('a changeset', () => {
-  it('leaves a config in its version that has the value already, and tells nobody of it', () => {
+describe('applyChangeset', () => {
+  it('keeps the version and emits no event when the content is unchanged', () => {
     const machine = aMachine();
     machine.append(applyChangeset, changeset(updated('p1', 'a')), root);
     const again = changeset(updated('p1', 'a', 2), updated('p1', 'b'));
@@ -68,7 +68,7 @@ describe('a changeset', () => {
     expect(rowsOf(based, configRevisions)).toMatchObject([{ key: 'a', version: 3, baseVersion: 1 }]);
   });
 
-  it('does all its items in one entry, each as its own command would', () => {
+  it('applies all items in one log entry, with the same effect as individual commands', () => {
     const machine = aMachine();
     const applied = machine.append(
       applyChangeset,
@@ -94,7 +94,7 @@ describe('a changeset', () => {
     });
   });
 
-  it('tells one event for each project, which has all that changed there', () => {
+  it("emits one event per project, listing that project's changes", () => {
     const machine = aMachine();
     const { events } = machine.append(
       applyChangeset,
@@ -107,7 +107,7 @@ describe('a changeset', () => {
     ]);
   });
 
-  it('keeps no more than its id and index for who repeats it', () => {
+  it('stores only its ID and index for retries', () => {
     const machine = aMachine();
     const payload = changeset(updated('p1', 'a'));
     const { index } = machine.append(applyChangeset, payload, { ...root, id: 'once' });
@@ -116,7 +116,7 @@ describe('a changeset', () => {
     expect(again.outcome).not.toHaveProperty('result.items');
   });
 
-  it('leaves one audit record, which names no project and holds the hash of its rows', () => {
+  it('writes one audit record, with no project and a hash of its rows', () => {
     const machine = aMachine();
     const payload = changeset(updated('p1', 'a'), updated('p2', 'c'));
     const applied = machine.append(applyChangeset, payload, root);
@@ -127,7 +127,7 @@ describe('a changeset', () => {
     expect(sealIn(record?.summary ?? '')).toBe(hash);
   });
 
-  it('leaves the projects that it was about, and their hash in the audit record, when it is refused', () => {
+  it('records the projects of a rejected changeset and hashes them in the audit record', () => {
     const machine = aMachine();
     const stale = changeset(updated('p2', 'c', 9), updated('p1', 'a'), updated('p1', 'b'));
     const refused = machine.append(applyChangeset, stale, root);
@@ -141,12 +141,12 @@ describe('a changeset', () => {
     ]);
   });
 
-  it('leaves nothing when it has to be checked again', () => {
+  it('writes nothing when it needs revalidation', () => {
     const item = { ...updated('p1', 'b'), closure: [{ schemaId: 's1', version: 9 }] } as ChangesetItem;
     expect(aMachine().append(applyChangeset, changeset(item), root).changes).toEqual([]);
   });
 
-  it('tells of every config that was changed meanwhile, deleted ones too', () => {
+  it('reports every version conflict, including deleted configs', () => {
     const machine = aMachine();
     machine.run(deleteConfig, { projectId: 'p2', key: 'c', ...noPrecondition }, root);
     expect(refusalOf(machine, 'root', updated('p1', 'a', 3), updated('p1', 'b'), updated('p2', 'c'))).toEqual({
@@ -160,28 +160,28 @@ describe('a changeset', () => {
 
   it.each<[string, string, ChangesetItem[], string, string[]]>([
     [
-      'a project where the actor has no role',
+      'the actor has no role in a project',
       'admin',
       [updated('p1', 'a'), updated('p2', 'c')],
       'project-not-found',
       ['/items/1'],
     ],
-    ['a deletion by an editor', 'editor', [updated('p1', 'a'), deleted('p1', 'b')], 'forbidden', ['/items/1']],
-    ['keys that are taken', 'root', [created('p1', 'a'), created('p2', 'c')], 'key-taken', ['/items/0', '/items/1']],
-    ['a config that never was', 'root', [updated('p1', 'a'), deleted('p1', 'x')], 'config-not-found', ['/items/1']],
+    ['an editor deletes a config', 'editor', [updated('p1', 'a'), deleted('p1', 'b')], 'forbidden', ['/items/1']],
+    ['keys already exist', 'root', [created('p1', 'a'), created('p2', 'c')], 'key-taken', ['/items/0', '/items/1']],
+    ['a config does not exist', 'root', [updated('p1', 'a'), deleted('p1', 'x')], 'config-not-found', ['/items/1']],
     [
-      'a schema that changed since, before all else',
+      'a schema has changed, which takes precedence over other errors',
       'root',
       [created('p1', 'a'), { ...updated('p1', 'b'), closure: [{ schemaId: 's1', version: 9 }] } as ChangesetItem],
       'schema-changed',
       ['/items/0', '/items/1'],
     ],
-  ])('refuses all for %s', (_what, actor, items, code, pointers) => {
+  ])('rejects the whole changeset when %s', (_what, actor, items, code, pointers) => {
     const refused = refusalOf(aMachine(), actor, ...items);
     expect([refused.code, refused.errors?.map(({ pointer }) => pointer)]).toEqual([code, pointers]);
   });
 
-  it('is for those who may see what its items were made of, at the moment when it is applied', () => {
+  it('requires access to the source projects at apply time', () => {
     const machine = aMachine();
     const promotion = (expectedVersion: number): ApplyChangeset => ({
       ...changeset(updated('p1', 'a', expectedVersion)),
@@ -196,7 +196,7 @@ describe('a changeset', () => {
     expect(machine.refused(applyChangeset, promotion(2), editor)).toBe('project-not-found');
   });
 
-  it('brings a key back only from the deletion that it expects', () => {
+  it('recreates a deleted key only if the expected version matches the deletion', () => {
     const machine = aMachine();
     machine.run(deleteConfig, { projectId: 'p1', key: 'a', ...noPrecondition }, root);
     const again = (expectedVersion: number): ChangesetItem =>

@@ -34,7 +34,7 @@ type KeptChangeset<Item = AppliedItem> = Omit<ChangesetEntity, 'reverts'> & {
   readonly revertedBy: string | null;
 };
 
-/** A changeset as the API shows it. */
+/** A changeset as returned by the API. */
 export type ChangesetAnswer<Item = AppliedItem> = KeptChangeset<Item> & { readonly createdByName: string | null };
 
 interface Made {
@@ -42,7 +42,7 @@ interface Made {
   readonly items: readonly { readonly projectId: string }[];
 }
 
-/** Says who made it, as far as the reader may know it from the projects that it changed. */
+/** Adds the author's name, if the caller may see it through one of the affected projects. */
 export function withAuthor<Changeset extends Made>(
   state: StateView,
   reader: Caller,
@@ -52,7 +52,7 @@ export function withAuthor<Changeset extends Made>(
   return { ...changeset, createdByName };
 }
 
-/** The answer for a changeset that was just written; undefined if only its id is known. */
+/** Builds the response for a newly applied changeset. Returns undefined if the result contains only the ID. */
 export function answerOf(
   state: StateView,
   { title, note }: Pick<ChangesetEntity, 'title' | 'note'>,
@@ -64,41 +64,40 @@ export function answerOf(
   return withAuthor(state, context, { id, index, title, note, revertedBy: null, createdBy, createdAt, items });
 }
 
-/** An item with what it changed. */
+/** An item with its diff. */
 interface ShownItem extends AppliedItem {
   readonly previousSchema: NamedSchemaDto | null;
   readonly schema: NamedSchemaDto | null;
   readonly changes: JsonText;
 }
 
-/** An item with the revision that it made and the one that it replaced. */
+/** An item with the revisions before and after it. */
 export interface ItemWithRevisions extends AppliedItem {
   readonly before: ConfigRevisionEntity | null;
   readonly after: ConfigRevisionEntity | null;
-  /** In an environment: which version of the parent's config the key came from before, deleted or not. */
+  /** In an environment, the base version that the key had before this item, even if the key was deleted. */
   readonly baseBefore: number | null;
 }
 
 export interface FoundChangeset extends KeptChangeset<ItemWithRevisions> {
-  /** Some of its items are in projects that the caller may not see. */
+  /** True if some items were omitted because the caller cannot see their projects. */
   readonly isPartial: boolean;
 }
 
-/** The newest changesets with an item in one of these projects, each project walked along its index. */
+/** Finds the newest changesets in the given projects, with one index scan per project. */
 const newestOfProjects = `SELECT DISTINCT newest.index FROM unnest($1::text[]) AS project(id), LATERAL (
     SELECT index FROM changeset_items WHERE project_id = project.id AND index < $2 GROUP BY index ORDER BY index DESC LIMIT $3
   ) AS newest ORDER BY newest.index DESC LIMIT $3`;
 const newestOfAll = 'SELECT index FROM changesets WHERE index < $1 ORDER BY index DESC LIMIT $2';
 
 /**
- * Reads plain rows: a page may have ten thousand items and more, and creating entities for them would block the event
- * loop.
+ * Reads raw rows. A page can have over ten thousand items, and building entities for them would block the event loop.
  */
 const itemsOfAll = `SELECT index, place, project_id AS "projectId", key, operation, version, previous_version AS "previousVersion"
   FROM changeset_items WHERE index = ANY ($1) AND ($2::text[] IS NULL OR project_id = ANY ($2))`;
 type ItemRow = Omit<ChangesetItemEntity, 'index'> & { readonly index: string };
 
-/** The history of changesets, which is stored only in PostgreSQL. */
+/** Reads the changeset history, which is stored only in PostgreSQL. */
 @Injectable()
 export class ChangesetHistory {
   constructor(
@@ -108,7 +107,9 @@ export class ChangesetHistory {
     @Inject(ENVIRONMENT) private readonly environment: Environment,
   ) {}
 
-  /** Newest first. Changesets that are written while somebody reads the pages are on none of them. */
+  /**
+   * Lists changesets, newest first. Changesets applied after the first page was fetched do not appear on later pages.
+   */
   async list(query: ListChangesetsQuery, context: RequestContext): Promise<Page<ChangesetAnswer>> {
     const { limit, cursor, projectId } = query;
     const visible = visibleTo(this.consensus.state, context);
@@ -135,7 +136,7 @@ export class ChangesetHistory {
     );
   }
 
-  /** With what each item changed. */
+  /** Returns a changeset with the diff of each item. */
   async get(id: string, context: RequestContext): Promise<ChangesetAnswer<ShownItem>> {
     const { isPartial: _isPartial, ...changeset } = await this.find(id, context);
     const items: ShownItem[] = [];
@@ -151,20 +152,20 @@ export class ChangesetHistory {
       const previousSchema = before && namedSchema(state, before);
       const schema = after && after.operation !== 'delete' ? namedSchema(state, after) : null;
       items.push({ ...item, previousSchema, schema, changes });
-      // Short contents are compared on this thread, so other requests run between two of them.
+      // Small contents are diffed on the main thread, so yield to other requests between items.
       await setImmediate();
     }
     return withAuthor(this.consensus.state, context, { ...changeset, items });
   }
 
-  /** A caller who sees none of its projects gets the same answer as for a missing changeset. */
+  /** Reports the changeset as not found if the caller cannot see any of its projects. */
   find(id: string, context: RequestContext): Promise<FoundChangeset> {
     return this.#find(id, visibleTo(this.consensus.state, context), context);
   }
 
   /**
-   * The answer to a repeated request, whose kept outcome has only the id of the changeset. Projects are not checked,
-   * because the caller may have lost access to them since.
+   * Rebuilds the response for a retried request, whose stored outcome has only the changeset ID. Skips the access
+   * check, because the caller may have lost access since the first attempt.
    */
   async findOutcome(id: string, context: RequestContext): Promise<ChangesetAnswer> {
     const { isPartial: _isPartial, items, ...changeset } = await this.#find(id, null, context);
@@ -174,7 +175,7 @@ export class ChangesetHistory {
     });
   }
 
-  /** For the node itself. */
+  /** Skips the access check. For internal use only. */
   findWhole(id: string, deadline: Deadline): Promise<FoundChangeset> {
     return this.#find(id, null, { deadline });
   }
@@ -197,7 +198,7 @@ export class ChangesetHistory {
   }
 }
 
-/** Those with these indexes, newest first, with their items in these projects. */
+/** Loads the changesets at these indexes, newest first, with only the items in visible projects. */
 export async function presentAt(
   transaction: EntityManager,
   indexes: readonly number[],
@@ -225,7 +226,7 @@ const nameOf = (projectId: string, key: string, version: number | null): string 
 
 type Revisions = ReadonlyMap<string, ConfigRevisionEntity>;
 
-/** The revisions that the changeset made, and the ones before them, deletions included. */
+/** Loads the revisions that the changeset created and their predecessors, including deletions. */
 async function revisionsOf(transaction: EntityManager, index: number): Promise<Revisions> {
   const rows = await transaction
     .createQueryBuilder(ConfigRevisionEntity, 'revision')
@@ -248,7 +249,7 @@ const withRevisions =
     baseBefore: revisions.get(nameOf(item.projectId, item.key, versionBefore(item)))?.baseVersion ?? null,
   });
 
-/** A deletion counts, unlike for `previousVersion`. An item that changed nothing made no version. */
+/** Unlike `previousVersion`, this counts a deletion as a version. A no-op item does not create a version. */
 const versionBefore = ({ version, previousVersion }: AppliedItem): number =>
   previousVersion === version ? version : version - 1;
 

@@ -5,21 +5,21 @@ export interface ApplyChangeset {
   readonly changesetId: string;
   readonly title: string;
   readonly note: string | null;
-  /** The changeset that this one undoes. */
+  /** The ID of the changeset that this one reverts. */
   readonly reverts: string | null;
-  /** Other projects whose configs were used for the items. */
+  /** Other projects that the items were derived from. */
   readonly reads?: readonly string[];
-  /** No two of the same config. */
+  /** At most one item per config. */
   readonly items: readonly ChangesetItem[];
-  /** The request with the id of the changeset is published: by somebody now, or because it is due. */
+  /** Set when publishing the change request that has this changeset's ID: `now` by a user, `due` by the scheduler. */
   readonly request?: 'now' | 'due';
-  /** Why protected projects are changed without approval. */
+  /** The reason for bypassing approval in protected projects. */
   readonly emergency?: string;
 }
 
 export type AppliedItem = Omit<ChangesetItemEntity, 'index' | 'place'>;
 
-/** Only `id` and `index` are kept: of a repeated request the rest is read from the history. */
+/** Only `id` and `index` are stored with the outcome. On a retry, the rest is read from the history. */
 export interface AppliedChangeset {
   readonly id: string;
   readonly index: number;

@@ -35,7 +35,9 @@ const keysOfProject = async (): Promise<readonly string[]> => {
   return (body.items as { key: string }[]).map(({ key }) => key);
 };
 
-/** The same items both times; before it gives the one at `place` to be written, something happens. */
+/**
+ * Yields the same items on both passes. On the second (write) pass, calls `interfere` before the item at `position`.
+ */
 function disturbed(items: readonly WantedChange[], place: number, happen: () => Promise<unknown>) {
   let walks = 0;
   return {
@@ -49,8 +51,8 @@ function disturbed(items: readonly WantedChange[], place: number, happen: () => 
   };
 }
 
-describe('a series of changesets', () => {
-  it('holds any number of items, each changeset no more than it may', async () => {
+describe('ChangesetSeries.write', () => {
+  it('splits the items into changesets of at most 200', async () => {
     const written = await series.write(wanting(creations(450)), asAdmin());
     expect(lengths(written)).toEqual([200, 200, 50]);
     expect(await keysOfProject()).toEqual(creations(450).map(({ key }) => key));
@@ -61,7 +63,7 @@ describe('a series of changesets', () => {
     }
   });
 
-  it('is divided by the bytes too, those of what is replaced included', async () => {
+  it('also splits by size, counting the replaced content', async () => {
     const any = await world.aSchema({});
     const items = (content: string): WantedChange[] =>
       Array.from({ length: 6 }, (_, n) => ({ ...creation(n + 1), schemaId: any.id, content }) as WantedChange);
@@ -72,7 +74,7 @@ describe('a series of changesets', () => {
     for (const { id } of removed) await world.asAdmin('post', `/v1/changesets/${id}/revert`).expect(201);
   });
 
-  it('writes nothing when one of them is wrong, and says where all are', async () => {
+  it('writes nothing if any item is invalid, and reports all invalid items', async () => {
     const items = [...creations(300), creation(301, 'x'), creation(302, 0)];
     const pointerOf = ({ key }: WantedChange) => `/configs/${key}`;
     await expect(series.write({ ...wanting(items), pointerOf }, asAdmin())).rejects.toMatchObject({
@@ -89,7 +91,7 @@ describe('a series of changesets', () => {
     expect([errors.length, errors.at(-1)?.message]).toEqual([100, expect.stringContaining('may be more errors')]);
   });
 
-  it('needs the role for each of them', async () => {
+  it('requires the role that each item needs', async () => {
     const { userId: actorId } = await world.aMember(project, 'editor');
     await expect(series.write(wanting(creations(1)), asAdmin({ actorId }))).rejects.toMatchObject({
       code: 'forbidden',
@@ -97,7 +99,7 @@ describe('a series of changesets', () => {
     });
   });
 
-  it('names what it has written when it meets a conflict, and goes on from there', async () => {
+  it('reports the applied changesets on a conflict and resumes after them', async () => {
     const all = creations(450);
     const steal = () =>
       world
@@ -111,7 +113,7 @@ describe('a series of changesets', () => {
       detail: {
         errors: [{ pointer: '/items/300' }],
         changesets: [expect.any(String)],
-        detail: expect.stringContaining('Changesets written before this: 1.'),
+        detail: expect.stringContaining('Changesets applied before the failure: 1.'),
       },
     });
     expect(await keysOfProject()).toHaveLength(201);
@@ -125,7 +127,7 @@ describe('a series of changesets', () => {
     expect(await series.findFinished(request)).toEqual(answers);
   });
 
-  it('is written once, however often the request is repeated', async () => {
+  it('applies a retried request only once', async () => {
     const first = await series.write(wanting(creations(201)), repeatable('once'));
     expect(await series.write(wanting([]), repeatable('once'))).toEqual(first);
     const other = { ...repeatable('once'), fingerprint: 'other' };
@@ -133,8 +135,8 @@ describe('a series of changesets', () => {
   });
 });
 
-describe('the dry run of a series', () => {
-  it('says what each changeset would change and what is wrong, and writes nothing', async () => {
+describe('ChangesetSeries.dryRun', () => {
+  it('returns the diff and errors of each changeset without writing', async () => {
     const { key } = await world.aConfig(project, schema);
     const update = { projectId: project.id, key, operation: 'update', content: { port: 2 }, expectedVersion: 1 };
     const items = [...creations(199), update as WantedChange, creation(200, 'x')];
@@ -149,7 +151,7 @@ describe('the dry run of a series', () => {
     expect(await keysOfProject()).toEqual([key]);
   });
 
-  it('leaves out values when there are too many', async () => {
+  it('omits values that exceed the response size limit', async () => {
     const any = await world.aSchema({});
     const items = creations(3).map((item) => ({ ...item, schemaId: any.id, content: 'x'.repeat(30_000) }));
     const [answer] = await series.dryRun(wanting(items as WantedChange[]), asAdmin());

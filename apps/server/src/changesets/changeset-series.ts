@@ -27,22 +27,23 @@ import type { WantedChange } from './wanted-change';
 export interface WantedSeries {
   readonly title: string;
   readonly note: string | null;
-  /** As in `WantedChangeset`. */
+  /** See `ChangesetInput.reads`. */
   readonly reads?: readonly string[];
   readonly emergency?: string | undefined;
-  /** Any number of items, each for another config. They are iterated twice, and must be the same both times. */
+  /** Any number of items, at most one per config. Iterated twice; both passes must yield the same items. */
   readonly items: WantedChanges;
-  /** Where an item is in what was sent, as a JSON pointer; by default `/items/3`. */
+  /** Returns the JSON Pointer of an item in the request body. Defaults to `/items/N`. */
   readonly pointerOf?: (item: WantedChange, place: number) => string;
-  /** Checks an item that needs something which `prepare` has yet to create. */
+  /** Overrides validation for an item that depends on something `prepare` has not created yet. */
   readonly attempt?: (item: WantedChange) => Promise<AttemptedItem> | undefined;
-  /** Called when all items are valid, before the first one is written. */
+  /** Called after all items pass validation and before the first one is written. */
   readonly prepare?: () => Promise<void>;
 }
 
 /**
- * Changes any number of configs: all are checked first, then written as consecutive changesets, each atomic and no larger
- * than a changeset may be. No more than one of them is in memory. For routes with `@TakesItsTime()`.
+ * Applies any number of config changes. Validates all of them first, then writes them as consecutive atomic changesets
+ * within the size limits, holding one changeset in memory at a time. Use only in routes that are exempt from the
+ * request timeout.
  */
 @Injectable()
 export class ChangesetSeries {
@@ -54,8 +55,8 @@ export class ChangesetSeries {
   ) {}
 
   /**
-   * The changesets of an earlier request with the same Idempotency-Key, if it was completed; otherwise undefined. Call
-   * this before computing the items, because they would conflict with what that request has written.
+   * Returns the changesets of a completed earlier request with the same Idempotency-Key, if there is one. Call this
+   * before computing the items, which would conflict with what that request wrote.
    */
   async findFinished(context: RequestContext): Promise<readonly ChangesetAnswer[] | undefined> {
     const commands = new SeriesCommands(this.consensus, context);
@@ -63,8 +64,8 @@ export class ChangesetSeries {
   }
 
   /**
-   * Writes all changesets. If one fails, the problem has the ids of those that were written. The same request then
-   * continues from there, with the remaining items.
+   * Writes all changesets. If one fails, the error lists the IDs of those already written, and a retry resumes with the
+   * remaining items.
    */
   async write(wanted: WantedSeries, context: RequestContext): Promise<readonly ChangesetAnswer[]> {
     this.consensus.requireUnderstood(applyChangeset);
@@ -77,7 +78,7 @@ export class ChangesetSeries {
     for await (const items of inPieces(wanted.items, lengths)) {
       const identity = commands.next(++pieces === lengths.length);
       try {
-        // Everything that the database does not have yet is in memory, so this limits it.
+        // Unflushed changes are held in memory, so wait for the database to catch up.
         if (pieces > 1) await this.consensus.waitForFlush(this.#deadline());
         context.deadline.markProposed();
         answers.push(await this.#writeOne({ ...wanted, items }, { ...this.#inTime(context), ...identity }));
@@ -90,8 +91,8 @@ export class ChangesetSeries {
   }
 
   /**
-   * The changesets that `write` would make, and what is wrong with their items. Values that would make the answer longer
-   * than MAX_RESPONSE_BYTES are left out.
+   * Returns the changesets that `write` would create, with the errors of each item. Omits values that would make the
+   * response exceed MAX_RESPONSE_BYTES.
    */
   async dryRun(
     wanted: WantedSeries,
@@ -119,13 +120,16 @@ export class ChangesetSeries {
     });
   }
 
-  /** The same changes for requests: each list fits into one. Here it is no error that somebody has to approve them. */
+  /**
+   * Validates the changes and splits them into batches that each fit in one change request. Items that need approval
+   * are not errors here.
+   */
   async *pieces(wanted: WantedSeries, context: RequestContext): AsyncGenerator<readonly WantedChange[], void> {
     const lengths = lengthsOf(await this.#checkAll(wanted, context, { isRequest: true }));
     yield* inPieces(wanted.items, lengths);
   }
 
-  /** The size of each item in a changeset. Rejects with the errors of all items. */
+  /** Validates all items and returns the size of each. Rejects with the errors of all invalid items. */
   async #checkAll(
     wanted: WantedSeries,
     context: RequestContext,
@@ -136,7 +140,7 @@ export class ChangesetSeries {
     let first: Rejected | undefined;
     const projectIds = new Set<string>();
     for await (const [item, pointer] of withPointers(wanted)) {
-      // Only before the first changeset, so that the limit never stops a series halfway.
+      // Checked up front, so that the limit never interrupts a series halfway.
       if (wanted.emergency && !isRequest && !projectIds.has(item.projectId))
         requireRoomForEmergency(this.consensus.state, context, item.projectId);
       projectIds.add(item.projectId);
@@ -168,7 +172,7 @@ export class ChangesetSeries {
       context,
     );
     const answer = repeated ? undefined : answerOf(this.consensus.state, { title, note }, result, context);
-    const detail = 'The same request is being carried out at the same time. Repeat it to learn what came of it.';
+    const detail = 'The same request is already in progress. Retry it to get the result.';
     return answer ?? reject('outcome-unknown', { detail, retryAfterSeconds: 1 });
   }
 
@@ -178,7 +182,7 @@ export class ChangesetSeries {
     return answers;
   }
 
-  /** Each part of the work may take as long as a whole request. */
+  /** Gives each step its own full request timeout. */
   #inTime(context: RequestContext): RequestContext {
     return { ...context, deadline: this.#deadline() };
   }
@@ -190,7 +194,7 @@ export class ChangesetSeries {
 
 const pointerOfItem = (_item: WantedChange, place: number): string => `/items/${place}`;
 
-/** Each item with its pointer. */
+/** Pairs each item with its JSON Pointer. */
 async function* withPointers({
   items,
   pointerOf = pointerOfItem,
@@ -206,7 +210,7 @@ const withoutValues = (item: DryRunItem): DryRunItem => ({
   changes: new JsonText(JSON.stringify([{ pointer: '', kind: kinds[item.operation], isCut: true }])),
 });
 
-/** A changeset counts its own items; the caller knows them by their places in the whole series. */
+/** Rewrites error pointers from positions in one changeset to positions in the whole series. */
 const placesIn =
   ({ pointerOf = pointerOfItem }: WantedSeries, items: readonly WantedChange[], from: number) =>
   ({ pointer, ...error }: InputError): InputError => {
@@ -224,7 +228,7 @@ function toSeriesError(
   const errors = error.detail.errors?.map(inSeries);
   const told = { ...error.detail, ...(errors && { errors }) };
   if (written.length === 0) return new Rejected(error.code, told);
-  const before = `Changesets written before this: ${written.length}. The same request again goes on from there.`;
+  const before = `Changesets applied before the failure: ${written.length}. Retry the request to resume.`;
   const detail = [told.detail ?? describeErrors(errors), before].filter((part) => part !== undefined).join(' ');
   return new Rejected(error.code, { ...told, detail, changesets: written.map(({ id }) => id) });
 }

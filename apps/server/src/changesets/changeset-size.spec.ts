@@ -1,8 +1,8 @@
 import { addConfig, addSchema, aConfigMachine } from '../../../../test/support/config-machine';
 import { bytesOf } from './changeset-size';
 
-describe('the size of an item', () => {
-  it('is that of its JSON in the log', () => {
+describe('itemSizeBytes', () => {
+  it("equals the size of the item's JSON in the log", () => {
     const content = JSON.stringify({ path: 'C:\\temp\n', text: 'ü "😀"', bell: '\u0007', nested: [{ a: 1 }] });
     const item = { operation: 'create', projectId: 'p1', key: 'a', content, closure: [{ schemaId: 's', version: 1 }] };
     const { state } = aConfigMachine();
@@ -11,7 +11,7 @@ describe('the size of an item', () => {
     expect(bytesOf(state, deletion)).toBe(Buffer.byteLength(JSON.stringify(deletion)));
   });
 
-  it('is that of undoing it, when that is larger', () => {
+  it('uses the size of the undo when that is larger', () => {
     const machine = aConfigMachine();
     addSchema(machine, 's1');
     addConfig(machine, 'p1', 'a', 's1');

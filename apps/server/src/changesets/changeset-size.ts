@@ -3,16 +3,16 @@ import type { ConfigName } from '../configs/checked-changes';
 import { configs } from '../configs/configs.table';
 import type { StateView } from '../consensus/state/state';
 
-/** The limits of one changeset. The log entry is slightly larger than this. */
+/** Limits of a single changeset. Its log entry is slightly larger. */
 export const limits = { items: 200, bytes: 4_500_000 } as const;
 
-/** White space does not count for a changeset, so its request may have twice as much. */
+/** Whitespace does not count toward the changeset limit, so the request body may be twice as large. */
 export const maxBodyBytes = 2 * limits.bytes;
 
-/** The most that an item takes besides its content. */
+/** Upper bound on the size of an item without its content. */
 const bytesAround = 1_500;
 
-/** The size of the item in the log, or that of undoing it if that is larger. `content` is canonical text. */
+/** Returns the size of the item in the log, or the size of its undo if that is larger. `content` is canonical JSON. */
 export function bytesOf(state: StateView, item: ConfigName & { readonly content?: string }): number {
   const held = state.of(configs).get(item.projectId, item.key)?.content;
   const { content, ...about } = item;
@@ -24,8 +24,8 @@ export function bytesOf(state: StateView, item: ConfigName & { readonly content?
 const nameBytes = Buffer.byteLength(',"content":');
 
 /**
- * The size of the text as a string of JSON, without writing it: contents are weighed several times, and may be long. A
- * canonical text holds no control characters, so only quotes and backslashes are escaped.
+ * Returns the size of `text` as a JSON string literal without serializing it, because large contents are measured
+ * several times. Canonical JSON has no control characters, so only quotes and backslashes need escaping.
  */
 function writtenBytes(text: string): number {
   let bytes = Buffer.byteLength(text) + 2;
@@ -36,10 +36,13 @@ function writtenBytes(text: string): number {
   return bytes;
 }
 
-/** Rejects a changeset that does not fit into one log entry, or could not be undone by one. */
+/** Rejects a changeset if it, or its undo, does not fit in one log entry. */
 export function requireFitting(items: number, bytes: number): void {
   if (items <= limits.items && bytes <= limits.bytes) return;
-  const weight = bytes > 0 ? ` and ${bytes} bytes, what undoes them included` : '';
-  const allowed = `At most ${limits.items} items and ${limits.bytes} bytes of the log are changed together`;
-  reject('payload-too-large', `${allowed}; here are ${items} items${weight}. Make several changesets of them.`);
+  const weight = bytes > 0 ? ` and ${bytes} bytes (including the data needed to undo it)` : '';
+  const allowed = `A changeset is limited to ${limits.items} items and ${limits.bytes} bytes`;
+  reject(
+    'payload-too-large',
+    `${allowed}, but this one has ${items} items${weight}. Split it into several changesets.`,
+  );
 }

@@ -7,10 +7,10 @@ import type { ConfigHistory } from '../configs/config-history';
 import { ChangesetWriter } from './changeset-writer';
 import type { WantedChange } from './wanted-change';
 
-describe('a changeset that is about to be written', () => {
+describe('ChangesetWriter', () => {
   afterEach(() => jest.restoreAllMocks());
 
-  it('leaves others their turn after each content that takes long, to write it down and to check it', async () => {
+  it('yields to the event loop after serializing and after validating each slow item', async () => {
     const keys = Array.from({ length: 20 }, (_, n) => `k${n}`);
     const machine = aConfigMachine();
     machine.state.clusterVersion = 2;

@@ -34,24 +34,24 @@ import type { WantedChange } from './wanted-change';
 export interface WantedChangeset {
   readonly title: string;
   readonly note: string | null;
-  /** The changeset that this one undoes. */
+  /** The ID of the changeset that this one reverts. */
   readonly reverts: string | null;
-  /** Other projects whose configs were used for the items. The caller needs access to them too. */
+  /** Other projects that the items were derived from. The caller needs access to them too. */
   readonly reads?: readonly string[];
-  /** Each of another config. */
+  /** At most one item per config. */
   readonly items: readonly WantedChange[];
-  /** Why protected projects are changed without approval. */
+  /** The reason for bypassing approval in protected projects. */
   readonly emergency?: string | undefined;
-  /** The request that this publishes. */
+  /** The change request that this changeset publishes. */
   readonly request?: { readonly id: string; readonly isDue: boolean };
 }
 
-/** Schemas may change between the check of a content and the dry run. */
+/** A schema can change between validation and the dry run, in which case the item is retried. */
 const mostRounds = 20;
 
 /**
- * Checks changes of many configs and writes them in one entry of the log. Every feature that changes several configs
- * uses this. Rejects with one problem that lists all errors, each with a pointer such as `/items/3/content/port`.
+ * Validates changes to multiple configs and writes them as one log entry. Used by every feature that changes more than
+ * one config. Rejects with a single problem that lists all errors, each with a pointer such as `/items/3/content/port`.
  */
 @Injectable()
 export class ChangesetWriter {
@@ -62,7 +62,7 @@ export class ChangesetWriter {
     @Inject(ENVIRONMENT) private readonly environment: Environment,
   ) {}
 
-  /** All or nothing. Of a repeated request only `id` and `index` are known. */
+  /** Applies all items atomically. For a retried request, the result has only `id` and `index`. */
   async write(wanted: WantedChangeset, context: RequestContext): Promise<Executed<AppliedChangeset>> {
     const { items, emergency, request, ...about } = wanted;
     const check = await this.prepare(items, context);
@@ -73,14 +73,14 @@ export class ChangesetWriter {
     return proposeChecked(this.consensus, applyChangeset, prepare, context);
   }
 
-  /** Returns what checks the items as the state is then. A changed schema repeats that. */
+  /** Returns a function that validates the items against the current state. It is called again if a schema changes. */
   async prepare(
     items: readonly WantedChange[],
     context: RequestContext,
   ): Promise<() => Promise<readonly ChangesetItem[]>> {
     this.consensus.requireUnderstood(applyChangeset);
     requireFitting(items.length, 0);
-    // Converted to text only once.
+    // Serialize once, even if validation is repeated.
     const contents = await forEachItem(items, context, (item) => this.#contentOf(item));
     return async () => {
       this.#requireRoles(items, context);
@@ -93,7 +93,7 @@ export class ChangesetWriter {
     return items.some(({ projectId }) => protectionOf(this.consensus.state, projectId) !== undefined);
   }
 
-  /** What each item would change, or its errors. Rejects for errors that concern no single item: roles and sizes. */
+  /** Returns the diff or the errors of each item. Rejects if a role is missing or the changeset is too large. */
   async dryRun(
     { items, emergency }: Pick<WantedChangeset, 'items' | 'emergency'>,
     context: RequestContext,
@@ -171,12 +171,12 @@ export class ChangesetWriter {
   }
 
   /**
-   * The change that the item makes in the current state. Rejects with its errors, or with `schema-changed` if its
-   * schema keeps changing.
+   * Simulates the item against the current state. Rejects with its errors, or with `schema-changed` if its schema keeps
+   * changing.
    */
   async attempt(item: WantedChange, context: RequestContext, emergency?: string): Promise<AttemptedItem> {
     const { projectId, key, operation } = item;
-    // First, because validation sees the values of secrets: its errors would let a viewer test guesses.
+    // Check the role first. Validation sees resolved secrets, so its errors would let a viewer guess their values.
     this.consensus.checkPermission(commandOf[operation].requires, context, { projectId });
     for (let round = 1; ; round++) {
       const { state } = this.consensus;
@@ -198,7 +198,7 @@ export class ChangesetWriter {
     }
   }
 
-  /** An emergency needs no approval, but not everybody may declare one. */
+  /** An emergency change needs no approval, but the caller must be allowed to make one. */
   #refusalOf(
     outcome: Outcome,
     { projectId }: WantedChange,
@@ -215,8 +215,8 @@ export class ChangesetWriter {
   }
 
   /**
-   * What the item would change, or what is wrong with it: pointers begin with `pointer`. Its errors are charged to the
-   * budget; the caller charges its changes.
+   * Returns the item's diff or its errors, with error pointers prefixed by `pointer`. Errors are charged to the budget
+   * here; the caller charges the diff.
    */
   async dryRunOne(
     item: WantedChange,
@@ -253,7 +253,7 @@ export class ChangesetWriter {
   }
 }
 
-/** Left out, a config keeps what it came from. */
+/** If `baseVersion` is omitted, the config keeps its current one. */
 const originOf = ({ baseVersion }: MayHaveBase): MayHaveBase => (baseVersion === undefined ? {} : { baseVersion });
 
 const expecting = ({ projectId, key, operation, expectedVersion }: WantedChange) => ({
@@ -264,5 +264,5 @@ const expecting = ({ projectId, key, operation, expectedVersion }: WantedChange)
 });
 
 const missingContent = (): never => {
-  throw new Error('a change that needs a content has none');
+  throw new Error('a create or update item has no content');
 };

@@ -19,8 +19,8 @@ import type { ChangesetItemEntity } from './changeset-item.entity';
 import type { ChangesetEntity } from './changeset.entity';
 
 /**
- * A change of one config, with the data of the command for a single change. For a creation, `expectedVersion` is that of
- * the deletion before it.
+ * A change to one config, carrying the payload of the matching single-config command. For `create`, `expectedVersion`
+ * is the version of the preceding deletion.
  */
 export type ChangesetItem =
   | (CreateConfig & { readonly operation: 'create'; readonly expectedVersion: number | null })
@@ -28,7 +28,7 @@ export type ChangesetItem =
   | (RollbackConfig & { readonly operation: 'rollback' })
   | (DeleteConfig & { readonly operation: 'delete' });
 
-/** The command whose rules and permission apply to each operation. */
+/** Maps each operation to the command whose rules and permission apply to it. */
 export const commandOf = {
   create: createConfig,
   update: updateConfig,
@@ -36,14 +36,14 @@ export const commandOf = {
   delete: deleteConfig,
 } as const;
 
-/** The version that the key had last, deletions included; 0 when it never had one. */
+/** Returns the key's latest version, counting deletions, or 0 if the key never existed. */
 export const lastVersionOf = (state: StateView, { projectId, key }: ConfigName): number =>
   state.of(configs).get(projectId, key)?.version ?? state.of(configTombstones).get(projectId, key)?.lastVersion ?? 0;
 
 /**
- * Whether the config has this content and schema already. In an environment, a promotion also notes which version of the
- * parent's config the value comes from, and that belongs to a version. So does that a name in the content refers to a secret:
- * in what was written before the project had one, it is plain text.
+ * Returns whether the item is a no-op: the config already has this content and schema. Two other things still need a
+ * new version: a change of `baseVersion` in an environment, and a secret reference that was stored as plain text
+ * because the project had no secrets at the time.
  */
 export function changesNothing(state: StateView, item: ChangesetItem): boolean {
   if (item.operation !== 'update' && item.operation !== 'rollback') return false;
@@ -53,13 +53,13 @@ export function changesNothing(state: StateView, item: ChangesetItem): boolean {
   return held?.content === item.content && held.schemaId === item.schemaId && !movesBase && !beginsToRefer;
 }
 
-/** Whether the config is as somebody knows it who knows this version; 0 stands for one that never was. */
+/** Returns whether the config is unchanged since the given version. Version 0 means that the key never existed. */
 export function isAsInVersion(state: StateView, item: ConfigName, known: number): boolean {
   const held = state.of(configs).get(item.projectId, item.key);
   return held ? isStillVersion(held, known) : lastVersionOf(state, item) === known;
 }
 
-/** A caller may name a version of the parent that there never was: a promotion would look for it. */
+/** Rejects a `baseVersion` that does not exist in the base project, because a later promotion would try to load it. */
 export function requireBase(state: StateView, { projectId, key, baseVersion }: ConfigName & MayHaveBase): void {
   if (baseVersion === undefined || baseVersion === null) return;
   const parentId = environmentOf(state, projectId)?.parentId;
@@ -70,7 +70,7 @@ export function requireBase(state: StateView, { projectId, key, baseVersion }: C
     refuse("is no version of the parent's config");
 }
 
-/** Rejects if the last version is another one. A deletion counts as a version too. */
+/** Rejects unless the key's latest version, counting deletions, is the expected one. */
 export function holdLastVersion(
   state: StateView,
   item: ConfigName & { readonly operation: string; readonly expectedVersion: number | null },
@@ -83,7 +83,7 @@ export function holdLastVersion(
   reject('version-conflict', { detail, currentVersion });
 }
 
-/** The hash of all items, which is part of the audit record. */
+/** Hashes a changeset and its items for the audit record. */
 export function hashOfRows(
   { id, title, note, reverts }: Pick<ChangesetEntity, 'id' | 'title' | 'note' | 'reverts'>,
   items: readonly Omit<ChangesetItemEntity, 'index' | 'place'>[],
@@ -94,18 +94,16 @@ export function hashOfRows(
   return hash('sha256', JSON.stringify([id, title, note, reverts, rows]), 'hex');
 }
 
-/** All projects in an order that does not depend on the items; stored for a refused changeset. */
+/** Returns the distinct project IDs, sorted so that the order of the items does not matter. */
 export const projectsOf = (items: readonly Pick<ConfigName, 'projectId'>[]): readonly string[] =>
   [...new Set(items.map(({ projectId }) => projectId))].sort();
 
-/** The hash in the audit record of a refused changeset. */
+/** The hash stored in the audit record of a rejected changeset. */
 export const hashOfProjects = (projectIds: readonly string[]): string =>
   hash('sha256', JSON.stringify(projectIds), 'hex');
 
-/**
- * Adds the hash to the summary of the audit record. The record is part of the hash chain, which so protects the items too.
- */
+/** Appends the hash to an audit summary, so that the audit log's hash chain also covers the items. */
 export const sealSummary = (summary: string, hashOfAll: string): string => `${summary} (sha256 ${hashOfAll})`;
 
-/** Reads the hash at the end of such a summary. */
+/** Extracts the hash that `appendSummaryHash` added. */
 export const sealIn = (summary: string): string | undefined => / \(sha256 ([0-9a-f]{64})\)$/.exec(summary)?.[1];

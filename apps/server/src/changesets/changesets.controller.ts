@@ -52,8 +52,9 @@ export class ChangesetsController {
   @Requires(anyUser)
   @ApiOperation({
     operationId: 'listChangesets',
-    summary: 'List what was changed together',
-    description: 'Newest first: changesets that touch a project which you can see, with their items there.',
+    summary: 'List changesets',
+    description:
+      'Returns changesets that affect projects you can access, newest first. Items in other projects are omitted.',
   })
   @Reads(PageOf(ChangesetDto), { list: true, problems: ['project-not-found', 'cluster-upgrading'] })
   list(@Query() query: ListChangesetsQuery, @Ctx() context: RequestContext) {
@@ -65,11 +66,13 @@ export class ChangesetsController {
   @CreatedAt(placeOf)
   @ApiOperation({
     operationId: 'createChangeset',
-    summary: 'Change several configs together',
+    summary: 'Apply a changeset',
     description:
-      'All items or none, in any projects: readers see all of it at once. Each item needs the role that its own route needs. With `dryRun` nothing is written, and the answer is 200 and says what would change and what is wrong.',
+      'Atomically changes multiple configs, in one or more projects. Readers see all of the changes at the same ' +
+      'time. Each item requires the same role as the equivalent single-config request. With `dryRun`, nothing is ' +
+      'written, and the 200 response lists the diff and any errors.',
   })
-  @ApiResponse({ status: 200, type: ChangesetDryRunDto, description: 'With `dryRun`: what would happen.' })
+  @ApiResponse({ status: 200, type: ChangesetDryRunDto, description: 'The result of a dry run.' })
   @Writes(ChangesetDto, { status: 201, takesIfMatch: false, problems: writingItems })
   create(@Body() dto: CreateChangesetDto, @Ctx() context: RequestContext) {
     return this.changesets.create(dto, context);
@@ -80,7 +83,9 @@ export class ChangesetsController {
   @ApiOperation({
     operationId: 'getChangeset',
     summary: 'Get a changeset',
-    description: 'With what each item changed. Members of a project that it touched; they see its items there.',
+    description:
+      'Returns the changeset with the diff of each item. Requires a role in an affected project. Items in other ' +
+      'projects are omitted.',
   })
   @Reads(ChangesetWithChangesDto, { problems: ['changeset-not-found', 'cluster-upgrading'] })
   get(@Param('changesetId') id: string, @Ctx() context: RequestContext) {
@@ -93,11 +98,13 @@ export class ChangesetsController {
   @TakesOptionalBody(RevertChangesetDto)
   @ApiOperation({
     operationId: 'revertChangeset',
-    summary: 'Undo a changeset',
+    summary: 'Revert a changeset',
     description:
-      'A new changeset that brings all its configs back to what they were. Refused with `version-conflict` when one of them was changed since. Undoing an update needs the role for updates, everything else a project administrator.',
+      'Creates a changeset that restores every affected config to its previous state. Fails with ' +
+      '`version-conflict` if any of them has changed since. Reverting an update requires the `editor` role; ' +
+      'reverting any other operation requires `admin`.',
   })
-  @ApiResponse({ status: 200, type: ChangesetDryRunDto, description: 'With `dryRun`: what would happen.' })
+  @ApiResponse({ status: 200, type: ChangesetDryRunDto, description: 'The result of a dry run.' })
   @Writes(ChangesetDto, { status: 201, takesIfMatch: false, problems: ['changeset-not-found', ...writingItems] })
   revert(
     @Param('changesetId') id: string,

@@ -34,7 +34,7 @@ const operations: readonly RevisionOperation[] = ['create', 'update', 'rollback'
 const projectId = { example: '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90' };
 const operation = { enum: operations, example: 'update' };
 const title = { ...nameSchema, example: 'Move the database' };
-const isWhole = { message: 'must be a whole number from 1' };
+const isWhole = { message: 'must be a positive integer' };
 
 export class ChangesetItemRequestDto {
   @ApiProperty(projectId)
@@ -44,28 +44,29 @@ export class ChangesetItemRequestDto {
 
   @ApiProperty(key)
   @IsString()
-  @Matches(keyPattern, { message: 'must be the key of a config' })
+  @Matches(keyPattern, { message: 'must be a valid config key' })
   readonly key: string;
 
   @ApiProperty(operation)
   @IsIn(operations)
   readonly operation: RevisionOperation;
 
-  /** Any JSON: `@IsOptional` lets null pass, which is a content like any other. */
-  @AnyJson({ ...configContent, required: false, description: 'The new content: to create and to update.' })
+  /** Any JSON value. `@IsOptional` allows null, which is valid content. */
+  @AnyJson({ ...configContent, required: false, description: 'The new content. Required for `create` and `update`.' })
   @IsOptional()
   readonly content?: JsonValue;
 
   @ApiPropertyOptional({
     example: exampleSchemaId,
-    description: 'To create: the schema that the content is checked against. To update: another schema from here on.',
+    description:
+      'The schema to validate against. Required for `create`. For `update`, switches the config to this schema.',
   })
   @ValidateIf((_dto, value) => value !== undefined)
   @IsString()
   @Length(1, 200)
   readonly schemaId?: string;
 
-  @ApiPropertyOptional({ ...version, example: 1, description: 'To roll back: the version whose content comes back.' })
+  @ApiPropertyOptional({ ...version, example: 1, description: 'The version to roll back to. Required for `rollback`.' })
   @IsOptional()
   @IsInt(isWhole)
   @Min(1, isWhole)
@@ -80,7 +81,8 @@ export class ChangesetItemRequestDto {
     nullable: true,
     example: 2,
     description:
-      "Only in an environment: the version of the parent's config that the value came from, as a restoration names it, or null for none. Left out, it stays.",
+      "Environments only. The version of the base project's config that this value is based on, as returned by a " +
+      'restore preview, or null for none. If omitted, the base version is unchanged.',
   })
   @IsOptional()
   @IsInt(isWhole)
@@ -89,10 +91,13 @@ export class ChangesetItemRequestDto {
   readonly baseVersion?: number | null;
 }
 
-const dryRun = { description: 'Write nothing: say what would change, and what is wrong.', default: false };
+const dryRun = {
+  description: 'If true, returns the diff and any errors without applying the changes.',
+  default: false,
+};
 
 export class CreateChangesetDto {
-  @ApiProperty({ ...title, description: 'What all of it is, for people.' })
+  @ApiProperty({ ...title, description: 'A short description of the changeset.' })
   @IsName()
   readonly title: string;
 
@@ -111,7 +116,7 @@ export class CreateChangesetDto {
     type: [ChangesetItemRequestDto],
     minItems: 1,
     maxItems: 200,
-    description: 'Each of another config. All are done, or none.',
+    description: 'The changes to apply atomically, at most one per config.',
   })
   @IsArray()
   @ArrayNotEmpty({ message: 'must not be empty' })
@@ -132,7 +137,7 @@ export class RevertChangesetDto {
 }
 
 export class ListChangesetsQuery extends PageQuery {
-  @ApiPropertyOptional({ description: 'Only those that changed a config of this project.' })
+  @ApiPropertyOptional({ description: 'Only return changesets that affect this project.' })
   @IsOptional()
   @IsString()
   @MaxLength(200)
@@ -149,10 +154,15 @@ export class ChangesetItemDto {
   @ApiProperty(operation)
   readonly operation: RevisionOperation;
 
-  @ApiProperty({ ...version, description: 'The version that the config has by this.' })
+  @ApiProperty({ ...version, description: 'The version of the config after this change.' })
   readonly version: number;
 
-  @ApiProperty({ ...version, nullable: true, example: 2, description: 'The one before; null when it was created.' })
+  @ApiProperty({
+    ...version,
+    nullable: true,
+    example: 2,
+    description: 'The version before this change, or null if the config was created.',
+  })
   readonly previousVersion: number | null;
 }
 
@@ -160,10 +170,20 @@ class ChangesetHeadDto {
   @ApiProperty(title)
   readonly title: string;
 
-  @ApiProperty({ type: String, nullable: true, example: 'The provider moves on Monday.', description: 'Why.' })
+  @ApiProperty({
+    type: String,
+    nullable: true,
+    example: 'Switch to the new payment provider.',
+    description: 'The reason for the change.',
+  })
   readonly note: string | null;
 
-  @ApiProperty({ type: String, nullable: true, example: null, description: 'The changeset that undid this one.' })
+  @ApiProperty({
+    type: String,
+    nullable: true,
+    example: null,
+    description: 'The ID of the changeset that reverted this one.',
+  })
   readonly revertedBy: string | null;
 
   @ApiProperty({ format: 'date-time', example: '2026-01-31T12:00:00.000Z' })
@@ -180,18 +200,19 @@ class MadeChangesetDto extends ChangesetHeadDto {
   @ApiProperty({ example: '3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2' })
   readonly id: string;
 
-  @ApiProperty({ type: 'integer', example: 42, description: 'The log index at which all of it became visible.' })
+  @ApiProperty({ type: 'integer', example: 42, description: 'The log index at which the changeset was applied.' })
   readonly index: number;
 }
 
 export class ChangesetDto extends MadeChangesetDto {
-  @ApiProperty({ type: [ChangesetItemDto], description: 'Those in projects that you may see.' })
+  @ApiProperty({ type: [ChangesetItemDto], description: 'The items in projects that you can access.' })
   readonly items: readonly ChangesetItemDto[];
 }
 
 const changes = {
   type: [ChangeDto] as [typeof ChangeDto],
-  description: 'As in the comparison of two versions. A creation adds the whole content, a deletion removes it.',
+  description:
+    'The diff, in the same format as a version comparison. For `create` and `delete`, the whole content is added or removed.',
 };
 
 class ChangedItemDto extends ChangesetItemDto {
@@ -206,7 +227,7 @@ class ChangedItemDto extends ChangesetItemDto {
 }
 
 export class ChangesetWithChangesDto extends MadeChangesetDto {
-  @ApiProperty({ type: [ChangedItemDto], description: 'Those in projects that you may see.' })
+  @ApiProperty({ type: [ChangedItemDto], description: 'The items in projects that you can access.' })
   readonly items: readonly ChangedItemDto[];
 }
 
@@ -220,24 +241,37 @@ export class DryRunItemDto {
   @ApiProperty(operation)
   readonly operation: RevisionOperation;
 
-  @ApiProperty({ ...version, nullable: true, description: 'The version that the config would have; null with errors.' })
+  @ApiProperty({
+    ...version,
+    nullable: true,
+    description: 'The version that the config would have, or null if the item has errors.',
+  })
   readonly version: number | null;
 
-  @ApiProperty({ ...version, nullable: true, example: 2, description: 'The one that it has; null when there is none.' })
+  @ApiProperty({
+    ...version,
+    nullable: true,
+    example: 2,
+    description: 'The current version, or null if the config does not exist.',
+  })
   readonly previousVersion: number | null;
 
   @ApiPropertyOptional({
     ...version,
     nullable: true,
     description:
-      "Of a promotion, and where a revert changes it: the version of the parent's config that this one comes from then.",
+      "The base project's config version that this config would be based on. Present for promotions, and for " +
+      'reverts that change it.',
   })
   readonly baseVersion?: number | null;
 
   @ApiProperty(previousSchemaProperty)
   readonly previousSchema: NamedSchemaDto | null;
 
-  @ApiProperty({ ...schemaProperty, description: `${schemaProperty.description} With errors: the one that was tried.` })
+  @ApiProperty({
+    ...schemaProperty,
+    description: `${schemaProperty.description} If the item has errors, this is the schema it was validated against.`,
+  })
   readonly schema: NamedSchemaDto | null;
 
   @ApiProperty(changes)
@@ -246,16 +280,21 @@ export class DryRunItemDto {
   @ApiPropertyOptional({
     format: 'date-time',
     example: '2026-01-31T12:00:00.000Z',
-    description: 'Of a promotion: the project has this value only until then, but it would stay here.',
+    description:
+      'Promotions only. Present if the source value is a temporary change, and gives its expiry time. The promoted ' +
+      'value does not expire.',
   })
   readonly sourceUntil?: string;
 
-  @ApiProperty({ type: [InputErrorDto], description: 'Why it cannot be done; empty when it can.' })
+  @ApiProperty({
+    type: [InputErrorDto],
+    description: 'The reasons why the item cannot be applied. Empty if it is valid.',
+  })
   readonly errors: readonly InputErrorDto[];
 }
 
 export class ChangesetDryRunDto extends ChangesetHeadDto {
-  @ApiProperty({ example: true, description: 'Whether the same without `dryRun` would be done now.' })
+  @ApiProperty({ example: true, description: 'Whether the same request would currently succeed without `dryRun`.' })
   readonly valid: boolean;
 
   @ApiProperty({ type: [DryRunItemDto] })

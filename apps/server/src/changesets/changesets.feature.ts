@@ -7,6 +7,6 @@ export const changesetsFeature: Feature = {
   tables: [changesets, changesetItems, refusedChangesets],
   commands: [applyEachItem, applyChangeset, endChanges],
   sealedHistory: sealedChangesets,
-  tags: { Changesets: 'Several configs changed together: all or nothing, seen at once, undone by one request.' },
+  tags: { Changesets: 'Change multiple configs atomically, and revert them with one request.' },
   module: async () => (await import('./changesets.module.js')).ChangesetsModule,
 };

@@ -19,7 +19,7 @@ import { applyChangeset } from './commands/apply-changeset.command';
 import type { WantedChange } from './wanted-change';
 import { wantedChanges } from './wanted-change';
 
-/** What a changeset would be: without an id and an index, because nothing was written. */
+/** The result of a dry run. It has no ID or index because nothing was written. */
 export type DryRunAnswer = Omit<ChangesetAnswer<DryRunItem>, 'id' | 'index'> & { readonly valid: boolean };
 
 const longestTitle = 200;
@@ -49,14 +49,14 @@ export class ChangesetsService {
     return this.#make({ title, note: note || null, reverts: null, emergency, items }, dto, context);
   }
 
-  /** A new changeset that brings everything back, as long as nothing of it was changed since. */
+  /** Applies the inverse of a changeset, provided that none of its configs has changed since. */
   async revert(id: string, dto: RevertChangesetDto, context: RequestContext): Promise<ChangesetAnswer | DryRunAnswer> {
     this.consensus.requireUnderstood(applyChangeset);
     const repeated = this.consensus.findRepeated<{ readonly id: string }>(context);
     if (repeated) return this.history.findOutcome(repeated.result.id, context);
     const changeset = await this.history.find(id, context);
     const { title, items, isPartial } = changeset;
-    if (isPartial) reject('forbidden', 'It also changed configs of projects that you may not see.');
+    if (isPartial) reject('forbidden', 'This changeset also affects projects that you do not have access to.');
     const about = {
       title: shorten(`Revert: ${title}`, longestTitle),
       note: dto.note || null,
@@ -102,30 +102,27 @@ export class ChangesetsService {
   }
 }
 
-/** What brings the config back to what it was, if this item was the last to change it. */
+/** Builds the inverse of an item. It only applies if the item is still the config's latest change. */
 function revertOf(item: ItemWithRevisions): WantedChange {
   const { projectId, key, operation, version, previousVersion, before, after, baseBefore } = item;
   const isMoved = (after?.baseVersion ?? null) !== baseBefore;
   const place = { projectId, key, expectedVersion: version, ...(isMoved && { baseVersion: baseBefore }) };
   if (operation === 'create') return { ...place, operation: 'delete' };
   if (!before || before.content === null || previousVersion === null)
-    throw new Error(`the history has no version ${previousVersion} of ${key}`);
+    throw new Error(`version ${previousVersion} of ${key} is missing from the history`);
   if (operation === 'rollback') return { ...place, operation: 'rollback', targetVersion: previousVersion };
   const { schemaId } = before;
   const content = new JsonText(before.content);
   return { ...place, operation: operation === 'delete' ? 'create' : 'update', schemaId, content };
 }
 
-/**
- * Improves the errors of a revert: if an earlier revert was the last change of a config, it is named instead of its
- * version.
- */
+/** Rewords version conflicts that were caused by an earlier revert, so that they name that revert. */
 function namingEarlierRevert(
   errors: readonly InputError[],
   { revertedBy, items }: Pick<ChangesetAnswer, 'revertedBy' | 'items'>,
 ): readonly InputError[] {
   if (revertedBy === null) return errors;
-  const message = `The changeset was reverted already, by ${revertedBy}.`;
+  const message = `The changeset was already reverted by ${revertedBy}.`;
   return errors.map((error) => {
     const item = items[Number(error.pointer?.split('/')[2])];
     return item && error.currentVersion === item.version + 1 ? { ...error, message } : error;

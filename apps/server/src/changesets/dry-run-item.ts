@@ -9,7 +9,7 @@ import type { WantedChange } from './wanted-change';
 
 export interface DryRunItem extends Omit<AppliedItem, 'version'> {
   readonly version: number | null;
-  /** Only if the change says which version of the parent's config it comes from. */
+  /** Present only if the change sets a base version. */
   readonly baseVersion?: number | null;
   readonly previousSchema: NamedSchemaDto | null;
   readonly schema: NamedSchemaDto | null;
@@ -18,17 +18,17 @@ export interface DryRunItem extends Omit<AppliedItem, 'version'> {
 }
 
 export interface AttemptedItem {
-  /** Canonical text of the new content; null of a deletion. */
+  /** The new content as canonical JSON, or null for a deletion. */
   readonly content: string | null;
-  /** The one that the config would have. */
+  /** The version that the config would have. */
   readonly version: number;
-  /** Canonical text of the content that is there now. */
+  /** The current content as canonical JSON. */
   readonly replaced: string | null;
-  /** What it takes of a changeset; see `limits`. */
+  /** How much the item counts toward `changesetLimits.bytes`. */
   readonly bytes: number;
-  /** The one that the content was checked against, if it is not stored yet. */
+  /** The schema used for validation, if it has not been stored yet. */
   readonly newSchema?: NamedSchemaDto;
-  /** The change is right, but somebody else has to approve it. */
+  /** Set if the change is valid but needs approval. */
   readonly refusal?: Rejected;
 }
 
@@ -37,7 +37,7 @@ export interface DryRunOfItem {
   readonly bytes: number;
 }
 
-/** The schema that the content would be checked against, in the version that it has now. */
+/** Returns the current version of the schema that the item would be validated against. */
 export function wantedSchema(
   state: StateView,
   item: WantedChange,

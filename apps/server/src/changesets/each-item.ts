@@ -6,7 +6,7 @@ import type { RefusedItem } from './refused-items';
 import { refuseSome } from './refused-items';
 import type { WantedChange } from './wanted-change';
 
-/** The result of each item; other requests run in between. Rejects with the errors of all items. */
+/** Maps each item, yielding to the event loop in between. Rejects with the errors of all failed items. */
 export async function forEachItem<Given>(
   items: readonly WantedChange[],
   { deadline }: RequestContext,
@@ -28,7 +28,7 @@ export async function forEachItem<Given>(
   return given;
 }
 
-/** The errors of an item. Other errors, such as those of a busy node, concern no item and are thrown. */
+/** Returns the error if an item caused it. Rethrows other errors, such as an overloaded node. */
 export function refusalIn(error: unknown): Rejected {
   const isOfItem = error instanceof Rejected && (error.code === 'schema-changed' || problems[error.code].status < 500);
   if (!isOfItem) throw error;

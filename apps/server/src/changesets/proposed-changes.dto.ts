@@ -1,25 +1,26 @@
 import { ApiProperty } from '@nestjs/swagger';
 import { ChangesetItemRequestDto, DryRunItemDto } from './changesets.dto';
 
-/** The answer of routes that write nothing, and say what could be changed. */
+/** The response of endpoints that propose changes without applying them. */
 export class ProposedChangesDto {
   @ApiProperty({
     type: [ChangesetItemRequestDto],
     maxItems: 200,
-    description: 'Send them, or some of them, as `items` of `POST /v1/changesets` or `POST /v1/requests`.',
+    description:
+      'The proposed changes. Send all or some of them as `items` to `POST /v1/changesets` or `POST /v1/requests`.',
   })
   readonly items: readonly ChangesetItemRequestDto[];
 
   @ApiProperty({
     type: [DryRunItemDto],
     maxItems: 200,
-    description: 'What each of these items would change, in the same order, or in `errors` why it cannot be done.',
+    description: 'The diff or errors of each item, in the same order as `items`.',
   })
   readonly preview: readonly DryRunItemDto[];
 
   @ApiProperty({
     example: false,
-    description: 'Whether one changeset does not take all of it. Ask again when these are written.',
+    description: 'Whether there are more changes than fit in one changeset. Apply these, then repeat the request.',
   })
   readonly hasMore: boolean;
 }

@@ -12,16 +12,16 @@ import { applyChangeset } from './commands/apply-changeset.command';
 import type { DryRunItem } from './dry-run-item';
 import type { WantedChange } from './wanted-change';
 
-/** Changes that nobody has made yet. */
+/** A set of changes that has not been applied. */
 export interface Proposal {
-  /** As a changeset or a request takes them. */
+  /** In the format that changesets and change requests accept. */
   readonly items: readonly WantedChange[];
-  /** What each of them would change, or why it cannot be done. */
+  /** The diff or errors of each item. */
   readonly preview: readonly DryRunItem[];
   readonly hasMore: boolean;
 }
 
-/** Writes nothing: tells what could be changed, as items that the caller can send back. */
+/** Previews changes without applying them, and returns them as items that the caller can submit. */
 @Injectable()
 export class ProposedChanges {
   constructor(
@@ -30,7 +30,7 @@ export class ProposedChanges {
     @Inject(ENVIRONMENT) private readonly environment: Pick<Environment, 'maxResponseBytes'>,
   ) {}
 
-  /** As many as one changeset takes and one answer holds, but at least one. */
+  /** Returns as many items as fit in one changeset and one response, but at least one. */
   async of(changes: AsyncIterable<WantedChange>, context: RequestContext): Promise<Proposal> {
     this.consensus.requireUnderstood(applyChangeset);
     const { maxResponseBytes } = this.environment;

@@ -14,7 +14,7 @@ const minuteMs = 60_000;
 const noon = Date.UTC(2026, 0, 2, 12);
 const at = (ms: number): string => new Date(ms).toISOString();
 
-/** A request for the content 2 of the config a, with its approval. */
+/** Opens and approves a change request that sets config a to 2. */
 function approved(requests: RequestMachine, more: Partial<WantedRequest> = {}, by = 'editor'): WantedRequest {
   const request = requests.wanted('r', [requests.change('a', '2')], more);
   expect(toldBy(requests.open(request, by))).toBe('applied');
@@ -22,8 +22,8 @@ function approved(requests: RequestMachine, more: Partial<WantedRequest> = {}, b
   return request;
 }
 
-describe('the hash of a request', () => {
-  it('is another one after any edit, but not when a schema has got a version', () => {
+describe('hashChangeRequest', () => {
+  it('changes on any edit, but not on a new schema version', () => {
     const requests = new RequestMachine();
     const item = requests.change('a', '2');
     const request = requests.wanted('r', [item]);
@@ -42,8 +42,8 @@ describe('the hash of a request', () => {
   });
 });
 
-describe('a request is published', () => {
-  it('with as many approvals as the strictest of its projects asks for', () => {
+describe('publishing a change request', () => {
+  it('requires the number of approvals of its strictest project', () => {
     const requests = new RequestMachine({ approvals: 1 });
     requests.protect({ approvals: 2 }, 'p2');
     for (const userId of ['editor', 'other', 'third'])
@@ -58,7 +58,7 @@ describe('a request is published', () => {
     expect([requests.contentOf('a'), requests.contentOf('c', 'p2')]).toEqual(['2', '2']);
   });
 
-  it('only while its author and those who approved it may make the change', () => {
+  it('requires that the author and approvers still have their roles', () => {
     const leaves = (userId: string): string => {
       const requests = new RequestMachine({ approvals: 1 });
       const request = approved(requests);
@@ -70,7 +70,7 @@ describe('a request is published', () => {
     expect(leaves('viewer')).toBe('applied');
   });
 
-  it('not after a rejection, nor when the token that left it is gone', () => {
+  it('fails after a rejection, or if the API token that opened it was revoked', () => {
     const requests = new RequestMachine({ approvals: 1 });
     const request = approved(requests);
     const decision = { requestId: 'r', hash: hashOfRequest(request), note: 'No.' };
@@ -85,7 +85,7 @@ describe('a request is published', () => {
     expect(toldBy(requests.publish(left))).toContain('The token that left it was revoked');
   });
 
-  it('at its time, by the node at most 15 minutes late, and by people later too', () => {
+  it('is allowed from the scheduled time on, and for the scheduler at most 15 minutes late', () => {
     const tried = (lateMs: number, isDue: boolean): string => {
       const requests = new RequestMachine({ approvals: 1 });
       const request = approved(requests, { publishAt: at(noon) });
@@ -99,14 +99,14 @@ describe('a request is published', () => {
   });
 });
 
-describe('a value with an end', () => {
+describe('a temporary change', () => {
   const sale = { until: at(noon) };
   const end = (requests: RequestMachine, more: object, when = noon) => {
     const about = { changesetId: 'end', title: 'End', note: null, reverts: 'r', items: [], ends: 'r', kept: [] };
     return toldBy(requests.machine.attempt(endChanges, { ...about, ...more }, { at: when }));
   };
 
-  it('is taken back then and not before, whoever has left', () => {
+  it('is reverted at its expiry time, even if the author has left', () => {
     const requests = new RequestMachine({ approvals: 1 });
     requests.publish(approved(requests, sale));
     requests.machine.run(revokeRole, { projectId: 'p1', userId: 'editor', ifMatch: null }, root);
@@ -118,7 +118,7 @@ describe('a value with an end', () => {
     expect([...requests.machine.state.of(endingChanges).all()]).toEqual([]);
   });
 
-  it('gets no second end, and cannot be published after it', () => {
+  it('cannot be published after its expiry time or on top of another temporary change', () => {
     const requests = new RequestMachine({ approvals: 1 });
     expect(toldBy(requests.publish(approved(requests, sale), { at: noon }))).toContain('has passed');
     const next = new RequestMachine({ approvals: 1 });
@@ -129,7 +129,7 @@ describe('a value with an end', () => {
     expect(toldBy(next.publish(again))).toContain('a has a value that ends already, by request r');
   });
 
-  it('leaves what somebody has changed since, and says so', () => {
+  it('keeps and reports values that were modified before it expired', () => {
     const requests = new RequestMachine();
     requests.publish(approved(requests, sale));
     const stale = requests.change('a', '1');

@@ -24,10 +24,10 @@ import type { ChangesetItem } from './changeset.rules';
 import { projectsOf } from './changeset.rules';
 import type { AppliedItem, ApplyChangeset } from './changeset-payload';
 
-/** What is more than this late waits for a new time, because the moment that people chose has passed. */
+/** A scheduled change that is later than this is not published automatically and must be rescheduled. */
 const latestMs = 15 * 60_000;
 
-/** An item without the versions of the schemas, which may change while it waits. */
+/** An item without its schema versions, which may change while the change request is open. */
 type RequestedItem = ChangesetItem extends infer Item ? (Item extends unknown ? Omit<Item, 'closure'> : never) : never;
 
 export interface RequestedChange extends Pick<ApplyChangeset, 'title' | 'note'> {
@@ -36,7 +36,7 @@ export interface RequestedChange extends Pick<ApplyChangeset, 'title' | 'note'> 
   readonly items: readonly RequestedItem[];
 }
 
-/** All that an approval is for. Any edit makes another hash, and voids the approvals. */
+/** Hashes everything that an approval covers. Any edit changes the hash and so invalidates the approvals. */
 export function hashOfRequest({ title, note, publishAt, until, items }: RequestedChange): string {
   const sum = createHash('sha256').update(JSON.stringify([title, note, publishAt, until]));
   for (const item of items) {
@@ -51,11 +51,11 @@ export function hashOfRequest({ title, note, publishAt, until, items }: Requeste
 
 interface Agreement {
   readonly context: AgreedContext;
-  /** Called when all items are written. */
+  /** Called after all items are written. */
   readonly close?: (applied: readonly AppliedItem[]) => void;
 }
 
-/** What lets the changeset pass in protected projects, if anything does. */
+/** Determines whether a change request or an emergency authorizes the changeset in protected projects. */
 export function agreementOn(state: WritableState, changeset: ApplyChangeset, context: ApplyContext): Agreement {
   const { changesetId: id, title, items, request, emergency: reason } = changeset;
   if (request) {
@@ -95,7 +95,10 @@ function requirePublishable(
   return held;
 }
 
-/** Why nobody can publish it, whoever approves; undefined while its author could still make the change. */
+/**
+ * Returns why the author can no longer make the change, which blocks publishing regardless of approvals. Returns
+ * undefined if the author still can.
+ */
 export function withoutAuthor(state: StateView, request: ChangeRequestEntity): string | undefined {
   const { tokenId, createdBy } = request;
   if (tokenId !== null && !state.of(tokens).get(tokenId)) return 'The token that left it was revoked.';
@@ -106,7 +109,7 @@ export function withoutAuthor(state: StateView, request: ChangeRequestEntity): s
   return undefined;
 }
 
-/** Roles are looked at again: somebody may have left since. */
+/** Checks roles again, because the author or an approver may have lost theirs. */
 function requirePeople(state: StateView, request: ChangeRequestEntity): void {
   const places = placesOf(state, request);
   const problem = withoutAuthor(state, request);
@@ -135,7 +138,7 @@ function notePublished(
   state.of(changeRequests).put({ ...request, state: 'published', problem: null, modIndex });
 }
 
-/** The request with values that are to end now. */
+/** Loads a published change request whose expiry time has passed. */
 export function requireOver(state: StateView, id: string, { at }: ApplyContext): ChangeRequestEntity {
   const request = state.of(changeRequests).get(id) ?? reject('request-not-found');
   if (request.state !== 'published' || request.until === null || request.until > at)
@@ -143,7 +146,7 @@ export function requireOver(state: StateView, id: string, { at }: ApplyContext):
   return request;
 }
 
-/** Whoever undoes a change before its end leaves nothing that could still be taken back. */
+/** If a temporary change is reverted early, closes its change request: nothing is left to expire. */
 export function closeUndone(state: WritableState, reverts: string | null, context: ApplyContext): void {
   const request = reverts === null ? undefined : state.of(changeRequests).get(reverts);
   if (request?.until && request.state === 'published') closeEnded(state, request, [], context);

@@ -1,13 +1,16 @@
 import { Rejected } from '../common/problems/rejected';
 import type { InputError, RejectionCode } from '../common/problems/rejected';
 
-/** One item, and why it cannot be done. */
+/** A rejected item and its position in the changeset. */
 export interface RefusedItem {
   readonly place: number;
   readonly refusal: Rejected;
 }
 
-/** Messages for refusals with only a code. They are stored with outcomes in the log, so released texts must not change. */
+/**
+ * Default messages for rejections that have only a code. They are stored with command outcomes, so released messages
+ * must not change.
+ */
 const texts: Partial<Record<RejectionCode, string>> = {
   'project-not-found': 'there is no such project',
   'config-not-found': 'there is no such config',
@@ -16,20 +19,20 @@ const texts: Partial<Record<RejectionCode, string>> = {
   'key-taken': 'the project already has a config with this key',
 };
 
-/** The errors of an item, with pointers relative to it. */
+/** Returns an item's errors, with pointers relative to the item. */
 function errorsOf({ code, detail }: Rejected): readonly InputError[] {
   const { errors = [{ message: detail.detail ?? texts[code] ?? code }], currentVersion } = detail;
   return errors.map((error) => ({ ...error, ...(currentVersion !== undefined && { currentVersion }) }));
 }
 
-/** The errors of an item, with pointers that begin with its place in the request. */
+/** Returns an item's errors, with pointers prefixed by the item's pointer in the request. */
 export function errorsAt(place: string, refusal: Rejected): readonly InputError[] {
   return errorsOf(refusal).map(({ pointer = '', ...error }) => ({ pointer: `${place}${pointer}`, ...error }));
 }
 
 /**
- * Combines all refusals into one, with the code of the first. `schema-changed` takes precedence, because then everything is
- * checked again.
+ * Merges the rejections into one with the first code. `schema-changed` takes precedence, because it triggers
+ * revalidation of all items.
  */
 export function refusalOf(refused: readonly [RefusedItem, ...RefusedItem[]]): Rejected {
   const [first] = refused;
@@ -39,7 +42,7 @@ export function refusalOf(refused: readonly [RefusedItem, ...RefusedItem[]]): Re
   return new Rejected(refusal.code, { errors, ...(retryAfterSeconds !== undefined && { retryAfterSeconds }) });
 }
 
-/** Tries every item, to report all errors at once. */
+/** Runs `action` on every item, even after a failure, so that all errors are reported together. */
 export function tryEach<Item>(items: readonly Item[], act: (item: Item, place: number) => void): void {
   const refused: RefusedItem[] = [];
   for (const [place, item] of items.entries()) {

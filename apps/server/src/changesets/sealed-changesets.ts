@@ -9,7 +9,7 @@ import { applyChangeset } from './commands/apply-changeset.command';
 import { RefusedChangesetEntity } from './refused-changeset.entity';
 import { visibleTo } from './visible-projects';
 
-/** How many changesets are hashed before other requests run. */
+/** Changesets hashed per batch, so that other requests are not blocked. */
 const atOnce = 20;
 
 const indexesOfAll = `SELECT index FROM changesets WHERE index > $1 AND index < $2
@@ -46,10 +46,7 @@ function hashOf(
   return changeset || items.length > 0 ? 'both applied and refused' : hashOfProjects(projectsOf(refused));
 }
 
-/**
- * Connects the items of changesets to their audit record, which contains their hash: one record covers all items, in
- * whichever projects they are.
- */
+/** Links changesets to the audit log. One audit record holds the hash of all items, across projects. */
 export const sealedChangesets: SealedHistory = {
   sealOf: ({ command, summary }) =>
     command.startsWith(`${applyChangeset.type}@`) ? (sealIn(summary) ?? 'none') : undefined,
@@ -75,7 +72,8 @@ export const sealedChangesets: SealedHistory = {
     const visible = visibleTo(state, { actorId });
     return [
       { table: 'changeset_items', column: 'index', where: (bind) => `project_id = ${bind(projectId)}` },
-      // A refused one is shown only to callers who see all of its projects: otherwise it would reveal that there are others.
+      // Show a rejected changeset only to callers who can see all of its projects. Otherwise it would reveal that other
+      // projects exist.
       {
         table: 'refused_changesets AS own',
         column: 'index',

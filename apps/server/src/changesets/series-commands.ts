@@ -3,22 +3,22 @@ import type { RequestContext, RequestIdentity } from '../common/http/request-con
 import type { ConsensusService } from '../consensus/consensus.service';
 
 /**
- * The identities of the commands that one request proposes one after the other. They follow from the request's own, so
- * whoever repeats it with its Idempotency-Key is told what it has written, and goes on behind that.
+ * Derives the IDs of a series of commands from the ID of their request. A retry with the same Idempotency-Key can
+ * therefore find the commands that were already applied and resume after them.
  */
 export class SeriesCommands {
   readonly #request: RequestContext;
   #proposed = 0;
-  /** Ids of the changesets that the same request wrote before. */
+  /** IDs of the changesets written by earlier attempts of this request. */
   readonly written: readonly string[];
-  /** Whether the request was completed with these. */
+  /** Whether an earlier attempt completed the series. */
   readonly isFinished: boolean;
 
   constructor(consensus: Pick<ConsensusService, 'keptOutcome'>, request: RequestContext) {
     this.#request = request;
     const written: string[] = [];
     let isFinished = false;
-    // Without an Idempotency-Key, the id is unique, so there is nothing to find.
+    // Without an Idempotency-Key the request ID is unique, so there are no earlier attempts.
     while (request.idempotencyKey !== null && !isFinished) {
       const last = consensus.keptOutcome(this.#identity(true));
       const kept = last ?? consensus.keptOutcome(this.#identity(false));
@@ -38,7 +38,7 @@ export class SeriesCommands {
     return identity;
   }
 
-  /** The id of the last command differs, which shows that the request was completed. */
+  /** The last command gets a distinct ID, which marks the series as complete. */
   #identity(isLast: boolean): RequestIdentity {
     const { commandId: requested, idempotencyKey, fingerprint, plainHash, isOfThisRequest } = this.#request;
     const commandId = hash('sha256', JSON.stringify([requested, this.#proposed, isLast]), 'base64url');

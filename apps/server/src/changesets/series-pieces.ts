@@ -4,10 +4,10 @@ import type { WantedChange } from './wanted-change';
 
 export type WantedChanges = Iterable<WantedChange> | AsyncIterable<WantedChange>;
 
-/** The used part of a changeset's size limit: a config may become longer between the check and the write. */
+/** Leaves headroom below the size limit, because a config can grow between validation and the write. */
 const filled = 0.95;
 
-/** Divides items of these sizes into changesets: returns the number of items in each. */
+/** Splits items of the given sizes into changesets and returns the number of items in each. */
 export function lengthsOf(sizes: readonly number[]): readonly number[] {
   const lengths: number[] = [];
   let [length, bytes] = [0, 0];
@@ -23,7 +23,7 @@ export function lengthsOf(sizes: readonly number[]): readonly number[] {
 }
 
 /**
- * Yields the same items, but lets other requests run in between, because creating an item may take as long as checking it.
+ * Passes the items through, yielding to the event loop in between. Producing an item can take as long as validating it.
  */
 export async function* inTurns(items: WantedChanges): AsyncGenerator<WantedChange, void> {
   const slices = new Slices();
@@ -33,7 +33,7 @@ export async function* inTurns(items: WantedChanges): AsyncGenerator<WantedChang
   }
 }
 
-/** Yields the items in lists of these lengths. */
+/** Groups the items into batches of the given lengths. */
 export async function* inPieces(
   items: WantedChanges,
   lengths: readonly number[],
@@ -47,5 +47,5 @@ export async function* inPieces(
     piece = [];
     at += 1;
   }
-  if (piece.length > 0 || at < lengths.length) throw new Error('a series has other items than when it was checked');
+  if (piece.length > 0 || at < lengths.length) throw new Error('the items of a series changed after validation');
 }

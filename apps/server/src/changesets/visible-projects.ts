@@ -2,7 +2,7 @@ import type { Caller } from '../common/caller';
 import type { StateView } from '../consensus/state/state';
 import { visibleProjectIds } from '../roles/roles.permissions';
 
-/** The projects whose changes the caller may see; null for all, even deleted ones. */
+/** The projects whose changes the caller can see. Null means all projects, including deleted ones. */
 export type VisibleProjects = ReadonlySet<string> | null;
 
 export function visibleTo(state: StateView, caller: Caller): VisibleProjects {

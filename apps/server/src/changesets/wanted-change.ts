@@ -10,10 +10,10 @@ import type { RevisionOperation } from '../configs/config-revision.entity';
 import { requireFitting } from './changeset-size';
 import { ChangesetItemRequestDto } from './changesets.dto';
 
-/** What comes from the database or a file is canonical text, and parsed only while it is checked. */
+/** Content from the database or a file stays canonical JSON text and is parsed only during validation. */
 export type WantedContent = JsonValue | JsonText;
 
-/** A requested change of one config, before any check. */
+/** A requested change to one config, before validation. */
 export type WantedChange = ConfigName &
   MayHaveBase &
   (
@@ -21,7 +21,7 @@ export type WantedChange = ConfigName &
         readonly operation: 'create';
         readonly schemaId: string;
         readonly content: WantedContent;
-        /** Only succeeds if the key was deleted in this version and not recreated since. */
+        /** If set, the key must have been deleted at this version and not recreated since. */
         readonly expectedVersion?: number;
       }
     | {
@@ -49,7 +49,7 @@ const everyMember: readonly Member[] = ['content', 'schemaId', 'targetVersion', 
 
 const pipe = new StrictValidationPipe();
 
-/** Parses the items of a request. Rejects with all errors, and if two items name the same config. */
+/** Parses the items of a request. Rejects with all errors, including duplicate configs. */
 export async function wantedChanges(items: readonly unknown[]): Promise<readonly WantedChange[]> {
   requireFitting(items.length, 0);
   const errors: InputError[] = [];
@@ -74,7 +74,7 @@ export async function wantedChanges(items: readonly unknown[]): Promise<readonly
   return items as readonly WantedChange[];
 }
 
-const twice = (one: number, other: number): string => `items ${one} and ${other} name the same config`;
+const twice = (one: number, other: number): string => `items ${one} and ${other} refer to the same config`;
 
 function faultsOf(item: unknown): readonly InputError[] {
   try {
@@ -91,7 +91,11 @@ function faultsOf(item: unknown): readonly InputError[] {
         .map((name) => ({ pointer: `/${name}`, keyword: 'required', message: `is required to ${operation} a config` })),
       ...everyMember
         .filter((name) => isGiven(name) && !needs.includes(name) && !takes.includes(name))
-        .map((name) => ({ pointer: `/${name}`, keyword: 'unknown', message: `is not taken to ${operation} a config` })),
+        .map((name) => ({
+          pointer: `/${name}`,
+          keyword: 'unknown',
+          message: `is not allowed for the ${operation} operation`,
+        })),
     ];
   } catch (error) {
     if (error instanceof Rejected && error.detail.errors) return error.detail.errors;

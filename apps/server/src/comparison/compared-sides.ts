@@ -17,14 +17,14 @@ import type { ComparedSideDto } from './comparison.dto';
 
 /** One side of a comparison. */
 export interface ComparedSide extends ProjectThen {
-  /** The project whose environment this is, if the reader has a role there too. */
+  /** The base project, if this side is an environment and the caller has a role in its base project. */
   readonly parentId: string | null;
 }
 
-/** Canonical texts of some configs, null where there is none. */
+/** Looks up config contents as canonical JSON. Returns null for a missing config. */
 export interface SideContents {
   readonly of: (config: ConfigThen | undefined) => string | null;
-  /** What the parent had when the config came from there. */
+  /** Returns the base project's content at the config's base version. */
   readonly baseOf: (config: ConfigThen) => string | null;
 }
 
@@ -37,7 +37,7 @@ export class ComparedSides {
     private readonly texts: TextMerge,
   ) {}
 
-  /** Reads `ID` or `ID@TIME`. Only keys after `after` will be compared. */
+  /** Parses `ID` or `ID@TIME`. Only keys greater than `after` are compared. */
   async find(
     text: string,
     parameter: 'left' | 'right',
@@ -46,7 +46,7 @@ export class ComparedSides {
   ): Promise<ComparedSide> {
     const [projectId = '', ...rest] = text.split('@');
     if (!this.#isSeen(projectId, context)) {
-      const message = 'must begin with the id of a project or environment in which you have a role';
+      const message = 'must start with the ID of a project or environment where you have a role';
       reject('project-not-found', { errors: [{ parameter, message }] });
     }
     const moment =
@@ -87,7 +87,7 @@ export class ComparedSides {
     };
   }
 
-  /** `contents`: only if values of its own are asked for. */
+  /** Pass `contents` to include the list of overrides. */
   async present(
     { projectId, parentId, moment }: ComparedSide,
     config: ConfigThen,

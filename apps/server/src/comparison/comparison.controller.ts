@@ -19,9 +19,8 @@ export class ComparisonController {
   @Requires(anyUser)
   @ApiOperation({
     operationId: 'compareConfigs',
-    summary: 'Compare two projects, environments or moments',
-    description:
-      'Config by config in the order of their keys, with the values that differ side by side. Members of both projects.',
+    summary: 'Compare projects, environments or points in time',
+    description: 'Returns the differences for each config, sorted by key. Requires a role in both projects.',
   })
   @Reads(PageOf(ComparedConfigDto), { list: true, problems: ['project-not-found'] })
   compare(@Query() query: CompareQuery, @Ctx() context: RequestContext) {

@@ -8,20 +8,23 @@ import { baseVersion, key, version } from '../configs/configs.dto';
 import { NamedSchemaDto } from '../schemas/named-schema';
 
 const example = '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90';
-const place = 'the id of a project or environment; with `@` and a time (RFC 3339) behind it, as it was then';
+const place = 'a project or environment ID, optionally followed by `@` and a point in time (RFC 3339)';
 
 export class CompareQuery extends PageQuery {
-  @ApiProperty({ example: `${example}@2026-01-31T12:00:00Z`, description: `What to compare: ${place}.` })
+  @ApiProperty({
+    example: `${example}@2026-01-31T12:00:00Z`,
+    description: `The left side of the comparison: ${place}.`,
+  })
   @IsString()
   @Length(1, 300)
   readonly left: string;
 
-  @ApiProperty({ example, description: `What to compare it with: ${place}.` })
+  @ApiProperty({ example, description: `The right side of the comparison: ${place}.` })
   @IsString()
   @Length(1, 300)
   readonly right: string;
 
-  @ApiPropertyOptional({ type: Boolean, default: false, description: 'Only configs that differ.' })
+  @ApiPropertyOptional({ type: Boolean, default: false, description: 'Only return configs that differ.' })
   @IsFlag()
   readonly differing?: boolean;
 }
@@ -30,7 +33,7 @@ export class ComparedSideDto {
   @ApiProperty(version)
   readonly version: number;
 
-  @ApiProperty({ type: NamedSchemaDto, description: 'What the content was checked against.' })
+  @ApiProperty({ type: NamedSchemaDto, description: 'The schema that the content was validated against.' })
   readonly schema: NamedSchemaDto;
 
   @ApiProperty({ format: 'date-time', example: '2026-01-31T12:00:00.000Z' })
@@ -49,7 +52,8 @@ export class ComparedSideDto {
     type: Boolean,
     example: true,
     description:
-      'Only in an environment of a project in which you have a role, and without a time: whether the project has a newer version than the one that this came from.',
+      'Whether the config is behind base, meaning that the base project has a newer version. Present only for ' +
+      'the current state of an environment, and only if you have a role in its base project.',
   })
   readonly isOlder?: boolean;
 
@@ -57,7 +61,8 @@ export class ComparedSideDto {
     type: [String],
     example: ['/database/host'],
     description:
-      'JSON pointers of the values that an environment has of its own, where `changes` are shown. A promotion from here leaves them here. Only if you have a role in its project.',
+      "JSON Pointers of the environment's overrides, which are not promoted. Present only when `changes` are " +
+      'returned and you have a role in the base project.',
   })
   readonly ownValues?: readonly string[];
 
@@ -65,7 +70,8 @@ export class ComparedSideDto {
     type: 'integer',
     example: 12_000,
     description:
-      'Set if there are too many overrides to list (more than fit into MAX_RESPONSE_BYTES): their number. `ownValues` is then `[""]`, the whole content.',
+      'The number of overrides, if the list would exceed MAX_RESPONSE_BYTES. In that case `ownValues` is `[""]`, ' +
+      'the whole content.',
   })
   readonly ownValuesCombined?: number;
 }
@@ -76,19 +82,23 @@ export class ComparedConfigDto {
   @ApiProperty(key)
   readonly key: string;
 
-  @ApiProperty({ example: true, description: 'By the value, or by the schema. Versions may differ all the same.' })
+  @ApiProperty({
+    example: true,
+    description: 'Whether the content or the schema differs. Version numbers are not compared.',
+  })
   readonly differs: boolean;
 
-  @ApiProperty({ ...side, description: 'Null where there is no such config.' })
+  @ApiProperty({ ...side, description: 'Null if the config does not exist on this side.' })
   readonly left: ComparedSideDto | null;
 
-  @ApiProperty({ ...side, description: 'Null where there is no such config.' })
+  @ApiProperty({ ...side, description: 'Null if the config does not exist on this side.' })
   readonly right: ComparedSideDto | null;
 
   @ApiProperty({
     type: [ChangeDto],
     description:
-      'The values side by side: `before` is on the left, `after` on the right. What is on one side alone is added or removed.',
+      'The differences. `before` is the left value and `after` is the right value. A value that exists on only ' +
+      'one side is reported as added or removed.',
   })
   readonly changes: readonly ChangeDto[];
 }

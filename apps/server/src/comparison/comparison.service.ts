@@ -23,7 +23,7 @@ import type { ComparedConfigDto, CompareQuery } from './comparison.dto';
 
 type ComparedConfig = Omit<ComparedConfigDto, 'changes'> & { readonly changes: JsonText };
 
-/** A key with what both sides may have under it. */
+/** The entries for one key on the left and right sides. */
 type Keys = readonly [left: KeyThen | undefined, right: KeyThen | undefined];
 
 interface Pair {
@@ -32,12 +32,12 @@ interface Pair {
   readonly right: ConfigThen | undefined;
 }
 
-/** How many keys are looked at together: after a few under which nothing differs, more. */
+/** Upper limit on keys per batch. Batches start at the page size and double until the page is full. */
 const mostKeys = 1_000;
-/** Of the contents that are in memory at once. */
+/** Limits how many contents are held in memory at a time. */
 const atOnce = { items: 50, size: 4 * 1024 ** 2 } as const;
 
-/** Compares the configs of two projects, or of one project at two moments. */
+/** Compares the configs of two projects, or of one project at two points in time. */
 @Injectable()
 export class ComparisonService {
   constructor(
@@ -91,7 +91,7 @@ export class ComparisonService {
     }
   }
 
-  /** Keys under which neither side had a config are left out. */
+  /** Loads both sides of each key, skipping keys that have no config on either side. */
   async #find(
     left: ComparedSide,
     right: ComparedSide,
@@ -127,7 +127,7 @@ export class ComparisonService {
 
 const keyOf = (both: Keys | undefined): string => (both?.[0] ?? both?.[1])?.key ?? '';
 
-/** False if the state alone tells that both sides have the same. */
+/** Returns false if the in-memory state already shows that both sides are equal. */
 function mayDiffer([one, other]: Keys): boolean {
   if (!one || !other || !('config' in one) || !('config' in other)) return true;
   return one.config.content !== other.config.content || one.config.schemaId !== other.config.schemaId;

@@ -6,51 +6,57 @@ import { replacedText } from './replaced-text';
 const inText = (content: unknown, find: string, replace: string, most = 10_000) =>
   replacedText(JSON.stringify(content), { find, replace }, most);
 
-describe('replacing a text in a content', () => {
+describe('replaceInJson', () => {
   it.each<[string, unknown, string, string, unknown]>([
-    ['in a text, each time', { url: 'http://old/old' }, 'old', 'new', { url: 'http://new/new' }],
-    ['in lists and objects, and alone', ['old', { a: ['old'] }], 'old', 'new', ['new', { a: ['new'] }]],
-    ['with what a pattern would mean', { a: 'x.y' }, '.', '$&', { a: 'x$&y' }],
-    ['with quotes and backslashes', { a: 'C:\\temp "x"' }, '\\temp "', '\n"', { a: 'C:\n"x"' }],
-    ['by nothing', { a: 'old host' }, 'old ', '', { a: 'host' }],
+    ['every occurrence in a string', { url: 'http://old/old' }, 'old', 'new', { url: 'http://new/new' }],
+    ['inside arrays and objects', ['old', { a: ['old'] }], 'old', 'new', ['new', { a: ['new'] }]],
+    ['special pattern characters literally', { a: 'x.y' }, '.', '$&', { a: 'x$&y' }],
+    ['text with quotes and backslashes', { a: 'C:\\temp "x"' }, '\\temp "', '\n"', { a: 'C:\n"x"' }],
+    ['with an empty string', { a: 'old host' }, 'old ', '', { a: 'host' }],
     [
-      'a number by a number',
+      'a number with a number',
       { port: 80, other: 8080, text: 'port 80' },
       '80',
       '81',
       { port: 81, other: 8080, text: 'port 81' },
     ],
-    ['a text that looks like a number', { port: 80, text: '80' }, '80', 'x', { port: 80, text: 'x' }],
+    ['a string that looks like a number', { port: 80, text: '80' }, '80', 'x', { port: 80, text: 'x' }],
     [
-      'beside a reference to a secret',
+      'a string next to a secret reference',
       { p: { $secret: 'old' }, q: 'old' },
       'old',
       'new',
       { p: { $secret: 'old' }, q: 'new' },
     ],
-    ['in what only looks like a reference', { $secret: 'old', b: 1 }, 'old', 'new', { $secret: 'new', b: 1 }],
-  ])('changes it %s', async (_where, content, find, replace, expected) => {
+    [
+      'inside an object that only resembles a secret reference',
+      { $secret: 'old', b: 1 },
+      'old',
+      'new',
+      { $secret: 'new', b: 1 },
+    ],
+  ])('replaces %s', async (_where, content, find, replace, expected) => {
     expect(JSON.parse(String(await inText(content, find, replace)))).toEqual(expected);
   });
 
   it.each<[string, unknown, string, string]>([
-    ['names of members', { old: 1 }, 'old', 'new'],
-    ['a name like that of a reference', { 'a:"old"': 1 }, 'old', 'new'],
-    ['references to secrets', [{ $secret: 'old' }], 'old', 'new'],
-    ['a part of a number', { port: 8080 }, '80', '81'],
-    ['a number by a text', 80, '80', 'eighty'],
-    ['words of JSON', [true, null], 'true', 'false'],
-    ['another case', 'OLD', 'old', 'new'],
-  ])('leaves %s', async (_what, content, find, replace) => {
+    ['field names', { old: 1 }, 'old', 'new'],
+    ['field names that contain quotes', { 'a:"old"': 1 }, 'old', 'new'],
+    ['secret references', [{ $secret: 'old' }], 'old', 'new'],
+    ['part of a number', { port: 8080 }, '80', '81'],
+    ['a number when the replacement is not a number', 80, '80', 'eighty'],
+    ['JSON literals', [true, null], 'true', 'false'],
+    ['text in a different case', 'OLD', 'old', 'new'],
+  ])('does not replace %s', async (_what, content, find, replace) => {
     expect(await inText(content, find, replace)).toBeUndefined();
   });
 
-  it('stops before a content grows beyond all limits', async () => {
+  it('returns null when the result would exceed the limit', async () => {
     expect(await inText('a'.repeat(1_000), 'a', 'b'.repeat(1_000))).toBeNull();
     expect(await inText(Array(1_000).fill(1), '1', '2'.repeat(1_000))).toBeNull();
   });
 
-  it('does what a walk through the parsed value would do', async () => {
+  it('matches a recursive replacement on the parsed value', async () => {
     const text = fc.string({ unit: fc.constantFrom(...'ab":\\{}1 é$'), maxLength: 6 });
     const content = fc.letrec((tie) => ({
       value: fc.oneof(

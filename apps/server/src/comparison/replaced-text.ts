@@ -1,9 +1,9 @@
 import { Slices } from '../common/slices';
 
-/** Strings and numbers of a canonical text. Everything else in it is punctuation, or true, false and null. */
+/** Matches the strings and numbers in canonical JSON. Everything else is punctuation, true, false or null. */
 const tokens = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 const number = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/;
-/** What stands before the name in `{"$secret":"name"}`. */
+/** The text that precedes the name in `{"$secret":"name"}`. */
 const reference = '{"$secret":';
 
 export interface Replacement {
@@ -12,9 +12,9 @@ export interface Replacement {
 }
 
 /**
- * Replaces a text wherever it occurs in the texts of a canonical JSON text, and a number that is written exactly so, if the
- * new one is a number too. Names of members stay, and so do references to secrets. Undefined if nothing changes, null if
- * the result would be longer than `mostCharacters`.
+ * Replaces a substring in all string values of a canonical JSON text. A number is replaced only if it matches exactly
+ * and the replacement is also a number. Field names and secret references are not changed. Returns undefined if nothing
+ * changes, and null if the result would be longer than `maxLength`.
  */
 export async function replacedText(
   content: string,
@@ -33,7 +33,7 @@ export async function replacedText(
     const isReference = isString && content[end] === '}' && content.endsWith(reference, at);
     if (content[end] === ':' || isReference) continue;
     const parts = isString ? (JSON.parse(token) as string).split(find) : ['', ''];
-    // Counted before the result is built: it can be a thousand times as long as the content.
+    // Check the length before building the result, which can be a thousand times longer than the input.
     characters += (parts.length - 1) * (replace.length - find.length);
     if (characters > mostCharacters) return null;
     replaced += content.slice(from, at) + (isString ? JSON.stringify(parts.join(replace)) : replace);

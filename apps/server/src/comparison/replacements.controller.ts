@@ -22,9 +22,12 @@ export class ReplacementsController {
   @Requires(anyUser)
   @ApiOperation({
     operationId: 'proposeReplacement',
-    summary: 'What replaces a text in all configs',
+    summary: 'Preview a find-and-replace across configs',
     description:
-      'Writes nothing: answers the changes, which can be sent as a changeset or left as a request. Texts are changed wherever they contain it, a number only if it is written exactly so and the new one is a number. Keys, names of members and references to secrets stay. In the projects in which you have a role.',
+      'Searches the projects where you have a role and returns the resulting changes without applying them. ' +
+      'Submit them as a changeset or a change request. Substrings are replaced in string values. A number is ' +
+      'replaced only if it matches exactly and the replacement is also a number. Keys, field names and secret ' +
+      'references are not changed.',
   })
   @Reads(ProposedChangesDto, { problems: [...bodyProblems, 'project-not-found', 'cluster-upgrading'] })
   propose(@Body() dto: ReplaceDto, @Ctx() context: RequestContext) {

@@ -5,12 +5,15 @@ const longest = 1_000;
 const mostProjects = 1_000;
 
 export class ReplaceDto {
-  @ApiProperty({ example: 'old-host.example.com', description: 'The text to look for, exactly as it is written.' })
+  @ApiProperty({
+    example: 'old-host.example.com',
+    description: 'The text to find. Matching is literal and case-sensitive.',
+  })
   @IsString()
   @Length(1, longest)
   readonly find: string;
 
-  @ApiProperty({ example: 'new-host.example.com', description: 'What takes its place; may be empty.' })
+  @ApiProperty({ example: 'new-host.example.com', description: 'The replacement text. May be empty.' })
   @IsString()
   @MaxLength(longest)
   readonly replace: string;
@@ -19,11 +22,11 @@ export class ReplaceDto {
     type: [String],
     minItems: 1,
     maxItems: mostProjects,
-    description: 'Ids of projects and environments. Left out: all in which you have a role.',
+    description: 'The IDs of the projects and environments to search. Defaults to all where you have a role.',
   })
   @ValidateIf((_dto, value) => value !== undefined)
   @IsArray()
-  @ArrayNotEmpty({ message: 'must not be empty: leave it out to look everywhere' })
+  @ArrayNotEmpty({ message: 'must not be empty; omit it to search all projects' })
   @ArrayMaxSize(mostProjects)
   @IsString({ each: true })
   readonly projectIds?: readonly string[];

@@ -15,10 +15,10 @@ import { visibleProjects } from '../projects/visible-projects.rules';
 import { replacedText } from './replaced-text';
 import type { ReplaceDto } from './replacements.dto';
 
-/** How many configs that may have the text are found before they are looked at. */
+/** Candidate configs fetched per search. */
 const foundAtOnce = 100;
 
-/** Tells what has to be changed so that one text takes the place of another everywhere. */
+/** Computes the changes for a find-and-replace across configs. */
 @Injectable()
 export class ReplacementsService {
   constructor(
@@ -29,7 +29,7 @@ export class ReplacementsService {
 
   propose(dto: ReplaceDto, context: RequestContext): Promise<Proposal> {
     if (dto.find === dto.replace)
-      reject('validation-failed', { errors: [{ pointer: '/replace', message: 'must be another text than find' }] });
+      reject('validation-failed', { errors: [{ pointer: '/replace', message: 'must be different from find' }] });
     return this.proposals.of(this.#changes(dto, this.#projectsOf(dto, context), context), context);
   }
 
@@ -38,13 +38,13 @@ export class ReplacementsService {
     const errors = (projectIds ?? []).flatMap((id, place): readonly InputError[] =>
       visible.has(id)
         ? []
-        : [{ pointer: `/projectIds/${place}`, message: 'must be the id of a project in which you have a role' }],
+        : [{ pointer: `/projectIds/${place}`, message: 'must be the ID of a project where you have a role' }],
     );
     if (errors.length > 0) reject('project-not-found', { errors });
     return [...new Set(projectIds ?? visible)];
   }
 
-  /** The search also finds keys, names and other spellings, in which nothing is replaced. */
+  /** The search also matches keys, field names and different letter case, so some candidates produce no change. */
   async *#changes(
     dto: ReplaceDto,
     projectIds: readonly string[],
@@ -58,7 +58,7 @@ export class ReplacementsService {
         for (const { key, version: expectedVersion, content } of search.found) {
           const replaced = await replacedText(content, dto, this.environment.maxContentBytes);
           if (replaced === null)
-            reject('payload-too-large', `${key} would become longer than MAX_CONTENT_BYTES allows.`);
+            reject('payload-too-large', `${key} would exceed MAX_CONTENT_BYTES after the replacement.`);
           if (replaced !== undefined)
             yield { projectId, key, operation: 'update', content: new JsonText(replaced), expectedVersion };
           await slices.next();

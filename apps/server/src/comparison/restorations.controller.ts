@@ -22,9 +22,11 @@ export class RestorationsController {
   @Requires(projectRole('viewer'))
   @ApiOperation({
     operationId: 'proposeRestoration',
-    summary: 'What brings a project back to an earlier moment',
+    summary: 'Preview a point-in-time restore',
     description:
-      'Writes nothing: answers the changes, which can be sent as a changeset or left as a request. What was created since would be deleted, and what was deleted created again. Members of the project.',
+      'Returns the changes that would restore the project to an earlier point in time, without applying them. ' +
+      'Submit them as a changeset or a change request. Configs created since then would be deleted, and deleted ' +
+      'configs would be recreated. Requires the `viewer` role.',
   })
   @Reads(ProposedChangesDto, {
     problems: [...bodyProblems, 'project-not-found', 'config-not-found', 'cluster-upgrading'],

@@ -6,7 +6,11 @@ import { keyPattern } from '../configs/config.rules';
 const mostKeys = 1_000;
 
 export class RestoreDto {
-  @ApiProperty({ format: 'date-time', example: '2026-01-31T12:00:00Z', description: 'The moment to go back to.' })
+  @ApiProperty({
+    format: 'date-time',
+    example: '2026-01-31T12:00:00Z',
+    description: 'The point in time to restore to.',
+  })
   @IsMoment()
   readonly at: string;
 
@@ -15,13 +19,13 @@ export class RestoreDto {
     minItems: 1,
     maxItems: mostKeys,
     example: ['database.primary'],
-    description: 'Only these configs. Left out: all that have changed since.',
+    description: 'The keys to restore. Defaults to all configs that have changed since.',
   })
   @ValidateIf((_dto, value) => value !== undefined)
   @IsArray()
-  @ArrayNotEmpty({ message: 'must not be empty: leave it out to restore all' })
+  @ArrayNotEmpty({ message: 'must not be empty; omit it to restore all configs' })
   @ArrayMaxSize(mostKeys)
   @IsString({ each: true })
-  @Matches(keyPattern, { each: true, message: 'must be keys of configs' })
+  @Matches(keyPattern, { each: true, message: 'must contain only valid config keys' })
   readonly keys?: readonly string[];
 }

@@ -21,18 +21,17 @@ import { ConsensusService } from '../consensus/consensus.service';
 import type { StateView } from '../consensus/state/state';
 import type { RestoreDto } from './restorations.dto';
 
-/** How many keys are looked at together. */
 const keysAtOnce = 500;
-/** Of the contents that are in memory at once. */
+/** Limits how many contents are held in memory at a time. */
 const atOnce = { items: 50, size: 4 * 1024 ** 2 } as const;
 
-/** A key that may be another one now than it was then. */
+/** A key whose config may have changed since the point in time. */
 interface ChangedKey {
   readonly key: string;
   readonly then: KeyThen | undefined;
 }
 
-/** Tells what has to be changed so that a project is as it was at a moment. */
+/** Computes the changes that restore a project to an earlier point in time. */
 @Injectable()
 export class RestorationsService {
   constructor(
@@ -54,7 +53,7 @@ export class RestorationsService {
     const { state } = this.consensus;
     const errors = keys.flatMap((key, place) =>
       lastVersionOf(state, { projectId, key }) === 0
-        ? [{ pointer: `/keys/${place}`, message: `there never was a config ${key}` }]
+        ? [{ pointer: `/keys/${place}`, message: `config ${key} has never existed` }]
         : [],
     );
     if (errors.length > 0) reject('config-not-found', { errors });
@@ -110,7 +109,7 @@ export class RestorationsService {
   }
 }
 
-/** Undefined if the config is as it was. Which version of the parent a value comes from belongs to the value. */
+/** Returns the change that restores one config, including its base version, or undefined if it is unchanged. */
 function changeBack(
   state: StateView,
   place: Pick<ConfigEntity, 'projectId' | 'key'>,

@@ -24,13 +24,13 @@ export interface ConfigName {
   readonly key: string;
 }
 
-/** A content, or `JsonText`, and its canonical text, which is made once however often the content is checked. */
+/** A content (parsed or `JsonText`) with its canonical JSON, which is computed once and reused across revalidations. */
 export interface SerializedContent {
   readonly value: JsonValue;
   readonly text: string;
 }
 
-/** Makes the payloads of commands: contents that are valid, and the schema versions that they were checked with. */
+/** Validates config changes and builds their command payloads, including the schema versions used for validation. */
 @Injectable()
 export class CheckedChanges {
   constructor(
@@ -40,12 +40,12 @@ export class CheckedChanges {
     private readonly secrets: CheckedSecrets,
   ) {}
 
-  /** Rejects a content that is too large. */
+  /** Rejects if the content is too large. */
   serialize(value: JsonValue): SerializedContent {
     return { value, text: this.checks.contentText(value) };
   }
 
-  /** Whether the config could have this content. Nothing is stored. */
+  /** Validates content against the config's schema without storing anything. */
   async verdict({ projectId, key }: ConfigName, content: JsonValue): Promise<LimitedVerdict> {
     const { schemaId } = requireConfig(this.consensus.state, projectId, key);
     const verdict = await this.secrets.verdict(projectId, this.checks.contentText(content), (text) =>
@@ -71,7 +71,7 @@ export class CheckedChanges {
     return { projectId, key, ...checked, namesSchema: wantedSchemaId !== undefined };
   }
 
-  /** In an environment, `baseVersion` is restored too. */
+  /** In an environment, this also restores `baseVersion`. */
   async rollback(
     { projectId, key }: ConfigName,
     targetVersion: number,
@@ -81,10 +81,10 @@ export class CheckedChanges {
     requireConfig(this.consensus.state, projectId, key);
     const target = await this.history.withContent(projectId, key, targetVersion, context);
     const { content: text, baseVersion } = target;
-    // Read after the history, because the config may have got another schema meanwhile.
+    // Read after the history query, because the config's schema may have changed in the meantime.
     const { schemaId } = withSchema ? target : requireConfig(this.consensus.state, projectId, key);
     if (schemaName(this.consensus.state, schemaId) === null)
-      reject('schema-not-found', `The schema that version ${targetVersion} had was deleted.`);
+      reject('schema-not-found', `The schema used by version ${targetVersion} has been deleted.`);
     const checked = await this.#check({ projectId, key }, schemaId, { value: new JsonText(text), text });
     const isInEnvironment = environmentOf(this.consensus.state, projectId) !== undefined;
     return { projectId, key, targetVersion, ...checked, ...(isInEnvironment && { baseVersion }) };

@@ -19,8 +19,8 @@ import { configs } from './configs.table';
 
 afterAll(closeValidator);
 
-describe('a config whose schema changes between check and apply', () => {
-  it('is checked again and stored with the new version of the schema', async () => {
+describe('a config whose schema changes between validation and apply', () => {
+  it('is revalidated and stored with the new schema version', async () => {
     const { machine, schemaId } = await aMachineWithSchema();
     const world = services(machine, (round) => (round === 1 ? put(machine, schemaId, maximum(20)) : undefined));
     const config = await world.configs.create('p1', { key: 'app', schemaId, content: 5 }, aContext('admin'));
@@ -28,7 +28,7 @@ describe('a config whose schema changes between check and apply', () => {
     expect(world.rounds()).toBe(2);
   });
 
-  it('is refused when it is no longer valid', async () => {
+  it('is rejected if it is no longer valid', async () => {
     const { machine, schemaId } = await aMachineWithSchema();
     const world = services(machine, (round) => (round === 1 ? put(machine, schemaId, maximum(4)) : undefined));
     const creating = world.configs.create('p1', { key: 'app', schemaId, content: 5 }, aContext('admin'));
@@ -39,7 +39,7 @@ describe('a config whose schema changes between check and apply', () => {
     expect(machine.state.of(configs).size).toBe(0);
   });
 
-  it('gives up in the end when the schema never rests', async () => {
+  it('fails after 20 attempts if the schema keeps changing', async () => {
     const { machine, schemaId } = await aMachineWithSchema();
     const world = services(machine, (round) => put(machine, schemaId, maximum(100 + round)));
     const creating = world.configs.create('p1', { key: 'app', schemaId, content: 5 }, aContext('admin'));
@@ -47,7 +47,7 @@ describe('a config whose schema changes between check and apply', () => {
     expect(world.rounds()).toBe(20);
   });
 
-  it('answers a repeated request with the first outcome, whatever the schema says by now', async () => {
+  it('returns the original outcome for a retry, even if the schema has changed since', async () => {
     const { machine, schemaId } = await aMachineWithSchema();
     const world = services(machine);
     const context = aContext('admin');
@@ -59,10 +59,10 @@ describe('a config whose schema changes between check and apply', () => {
   });
 });
 
-describe('a config that a node has not heard of yet', () => {
+describe('a config that has not been replicated to this node yet', () => {
   const change = { content: 7, expectedVersion: 1 };
 
-  it('is changed as soon as the barrier has brought it', async () => {
+  it('is updated after a read barrier', async () => {
     const { machine, schemaId } = await aMachineWithSchema();
     const { configs: service, consensus } = services(machine);
     const barrier = jest.spyOn(consensus, 'barrier').mockImplementation(() => {
@@ -74,7 +74,7 @@ describe('a config that a node has not heard of yet', () => {
     expect(barrier).toHaveBeenCalledTimes(1);
   });
 
-  it('is told to be missing once that is confirmed', async () => {
+  it('is reported as missing only after a read barrier', async () => {
     const { machine } = await aMachineWithSchema();
     const { configs: service, consensus } = services(machine);
     const barrier = jest.spyOn(consensus, 'barrier').mockImplementation(() => Promise.resolve(machine.index));
@@ -85,8 +85,8 @@ describe('a config that a node has not heard of yet', () => {
   });
 });
 
-describe('a schema whose configs change between check and apply', () => {
-  it('is refused when a new config would break it', async () => {
+describe('a schema whose configs change between validation and apply', () => {
+  it('is rejected if a new config would become invalid', async () => {
     const { machine, schemaId } = await aMachineWithSchema();
     const slipIn = () =>
       services(machine).configs.create('p1', { key: 'late', schemaId, content: 9 }, aContext('admin'));
@@ -99,7 +99,7 @@ describe('a schema whose configs change between check and apply', () => {
     expect(machine.state.of(schemas).get(schemaId)?.version).toBe(1);
   });
 
-  it('checks only what is new in the second round', async () => {
+  it('validates only the new configs in the second round', async () => {
     const { machine, schemaId } = await aMachineWithSchema();
     for (let each = 0; each < 200; each++) addConfig(machine, 'p1', `config-${each}`, schemaId);
     const slipIn = () =>
@@ -112,7 +112,7 @@ describe('a schema whose configs change between check and apply', () => {
     const judged = await Promise.all(
       validateMany.mock.results.map(({ value }) => value as Promise<readonly unknown[]>),
     );
-    // 200 in the first round; the late one when it was created, and once more in the second round.
+    // 200 in the first round, plus the late config in the second. Its creation is the single `validate` call.
     expect(judged.flat()).toHaveLength(201);
     expect(validate).toHaveBeenCalledTimes(1);
     validate.mockRestore();
@@ -120,7 +120,7 @@ describe('a schema whose configs change between check and apply', () => {
   });
 });
 
-describe('schemas that refer to each other', () => {
+describe('schemas that reference each other', () => {
   const uri = (name: string) => `https://example.com/${name}`;
   const port = (limit: number): JsonValue => ({ $id: uri('port'), $defs: { port: maximum(limit) } });
   const service: JsonValue = { $id: uri('service'), properties: { port: { $ref: 'port#/$defs/port' } } };
@@ -131,7 +131,7 @@ describe('schemas that refer to each other', () => {
     return { machine, portId, serviceId, world: services(machine) };
   }
 
-  it('store what they refer to, and judge contents with it', async () => {
+  it('store their references and use them for validation', async () => {
     const { world, portId, serviceId } = await aMachineWithReference();
     expect(world.schemas.get(serviceId).references).toEqual([{ schemaId: portId, version: 1 }]);
     expect(await world.schemas.validate(serviceId, { port: 101 })).toMatchObject({
@@ -140,7 +140,7 @@ describe('schemas that refer to each other', () => {
     });
   });
 
-  it('are checked transitively before a change, with the same answer as the dry run', async () => {
+  it('are checked transitively before an update, consistently with the dry run', async () => {
     const { world, portId, serviceId, machine } = await aMachineWithReference();
     await world.configs.create('p1', { key: 'app', schemaId: serviceId, content: { port: 80 } }, aContext('admin'));
     const errors = [{ pointer: '/content/port', keyword: 'maximum' }];
@@ -154,7 +154,7 @@ describe('schemas that refer to each other', () => {
     expect(await world.schemas.validate(serviceId, { port: 90 })).toMatchObject({ valid: false });
   });
 
-  it('may not lose what another one refers to', async () => {
+  it('cannot drop a definition that another schema references', async () => {
     const { machine, portId } = await aMachineWithReference();
     await expect(put(machine, portId, { $id: uri('port') })).rejects.toMatchObject({
       code: 'schema-in-use',
@@ -163,7 +163,7 @@ describe('schemas that refer to each other', () => {
     expect(await codeOf(put(machine, portId, maximum(1)))).toBe('schema-in-use');
   });
 
-  it('may form a circle, and are judged with the new content of each', async () => {
+  it('may form a cycle, which is validated with the updated content', async () => {
     const { machine, portId, serviceId, world } = await aMachineWithReference();
     const circle = (limit: number): JsonValue => ({
       $id: uri('port'),
@@ -183,16 +183,16 @@ describe('schemas that refer to each other', () => {
   });
 
   it.each<[string, JsonValue, string]>([
-    ['a $ref that leads nowhere', { $ref: 'https://example.com/none' }, 'schema-invalid'],
-    ['an $id that is taken', { $id: uri('port') }, 'schema-id-taken'],
+    ['an unresolvable $ref', { $ref: 'https://example.com/none' }, 'schema-invalid'],
+    ['a duplicate $id', { $id: uri('port') }, 'schema-id-taken'],
     ['the $id of a meta-schema', { $id: 'http://json-schema.org/draft-07/schema' }, 'schema-id-taken'],
     ['an $id of more than 1000 bytes', { $id: uri('x'.repeat(1000)) }, 'schema-invalid'],
-  ])('refuse %s', async (_what, content, code) => {
+  ])('reject %s', async (_what, content, code) => {
     const { world } = await aMachineWithReference();
     expect(await codeOf(world.schemas.create(named('new', content), aContext()))).toBe(code);
   });
 
-  it('point into the body of the request when one is wrong', async () => {
+  it('report errors with pointers into the request body', async () => {
     const { world } = await aMachineWithReference();
     await expect(
       world.schemas.create(named('new', { properties: { a: { $ref: '#/none' } } }), aContext()),
@@ -203,8 +203,8 @@ describe('schemas that refer to each other', () => {
   });
 });
 
-describe('a check of very many configs', () => {
-  it('counts all, names the first hundred, and lets other work be done meanwhile', async () => {
+describe('validating many configs against a new schema', () => {
+  it('counts all configs, lists the first 100 failures, and yields to the event loop', async () => {
     const { machine, schemaId } = await aMachineWithSchema();
     for (let each = 0; each < 1500; each++) addConfig(machine, each % 2 ? 'p1' : 'p2', `c${each}`, schemaId, '5');
     let turns = 0;
@@ -220,15 +220,15 @@ describe('a check of very many configs', () => {
   });
 
   it.each([
-    ['ajv', { propertyNames: { pattern: '^[a-z]+$' } }],
-    ['the conformant engine', { unevaluatedProperties: false }],
-  ])('asks a thread with %s about many at a time', async (_engine, more) => {
+    ['Ajv', { propertyNames: { pattern: '^[a-z]+$' } }],
+    ['Hyperjump', { unevaluatedProperties: false }],
+  ])('sends configs to the worker in batches with %s', async (_engine, more) => {
     const { machine, schemaId } = await aMachineWithSchema();
     for (let each = 0; each < 1500; each++) addConfig(machine, 'p1', `c${each}`, schemaId, String(each % 10));
     const run = jest.spyOn(WorkerPool.prototype, 'run');
     const world = services(machine).changes;
     const { breaks, checked } = await world.impact(schemaId, { type: 'integer', maximum: 4, ...more }, aContext());
-    // Inspecting the schema is among them. Under load a thread may answer before it has judged all that it was sent.
+    // The count includes the call that inspects the schema. Under load, a worker may return before finishing its batch.
     expect(run.mock.calls.length).toBeLessThan(150);
     run.mockRestore();
     expect([breaks.length, checked]).toEqual([100, 1500]);
@@ -240,14 +240,14 @@ describe('a check of very many configs', () => {
     expect(fitting).toMatchObject({ breaks: [], checked: 1500 });
   });
 
-  it('ends with the time of the request', async () => {
+  it('stops at the request deadline', async () => {
     const { machine, schemaId } = await aMachineWithSchema();
     for (let each = 0; each < 100; each++) addConfig(machine, 'p1', `c${each}`, schemaId, '5');
     const late = aContext('root', { deadline: Deadline.after(0) });
     expect(await codeOf(services(machine).changes.impact(schemaId, maximum(9), late))).toBe('timeout');
   });
 
-  it('ends with the time of the request between contents that take long', async () => {
+  it('stops at the request deadline between slow validations', async () => {
     const { machine, schemaId } = await aMachineWithSchema({});
     const slow = JSON.stringify(`${'a'.repeat(20)}!`);
     for (let each = 0; each < 1000; each++) addConfig(machine, 'p1', `c${each}`, schemaId, slow);
@@ -255,14 +255,14 @@ describe('a check of very many configs', () => {
     const changing = services(machine).changes.update(schemaId, { content: { pattern: '^(a+)+$' } }, {}, context);
     await expect(changing).rejects.toMatchObject({
       code: 'timeout',
-      message: expect.stringMatching(/^Only \d{1,3} configs could be checked in time/) as string,
+      message: expect.stringMatching(/^Only \d{1,3} configs could be validated before the timeout/) as string,
     });
     expect(machine.state.of(schemas).get(schemaId)?.version).toBe(1);
   });
 });
 
-describe('contents', () => {
-  it('are bounded by the bytes of their canonical text', async () => {
+describe('config content', () => {
+  it('is limited by the byte size of its canonical JSON', async () => {
     const { machine, schemaId } = await aMachineWithSchema({});
     const create = (content: JsonValue) =>
       services(machine).configs.create('p1', { key: 'app', schemaId, content }, aContext('admin'));
@@ -270,7 +270,7 @@ describe('contents', () => {
     expect(await codeOf(create('é'.repeat(511)))).toBe('done');
   });
 
-  it('come back as the very text that was stored, whatever the names of their members', async () => {
+  it('is returned exactly as stored, even with unusual field names', async () => {
     const { machine, schemaId } = await aMachineWithSchema({});
     const content = JSON.parse(
       '{"b":1,"__proto__":{"x":-0.5e-3},"2":null,"1":["\\u0000é\\"",1e21],"toString":{}}',
@@ -283,7 +283,7 @@ describe('contents', () => {
       expect(JSON.stringify(answer.content)).toBe(stored);
   });
 
-  it('are judged first; whether the precondition holds is for apply to say, which records it', async () => {
+  it('is validated first, while the precondition is checked and recorded in apply', async () => {
     const { machine, schemaId } = await aMachineWithSchema();
     const { configs: service } = services(machine);
     await service.create('p1', { key: 'app', schemaId, content: 1 }, aContext('admin'));

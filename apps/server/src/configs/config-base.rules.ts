@@ -8,8 +8,8 @@ interface Place {
 }
 
 /**
- * The version of the parent's config that a content comes from: null for none, undefined to keep the present one. Only
- * changes of environments have it, so it only occurs in clusters whose members all know it.
+ * The version of the base project's config that the content is based on. Null clears it and undefined keeps it. Only
+ * changes to environments set it, so it never reaches a node that does not support it.
  */
 export interface MayHaveBase {
   readonly baseVersion?: number | null;
@@ -18,7 +18,9 @@ export interface MayHaveBase {
 export const baseVersionOf = (state: StateView, { projectId, key }: Place): number | null =>
   state.of(configBases).get(projectId, key)?.baseVersion ?? null;
 
-/** Stores the base version. Returns what to spread into the revision: `{ baseVersion }`, or `{}` without a base. */
+/**
+ * Stores the base version and returns the fields to add to the revision: `{ baseVersion }`, or `{}` if there is none.
+ */
 export function keepBase(
   state: WritableState,
   { projectId, key }: Place,

@@ -22,7 +22,7 @@ const update = (over: Partial<UpdateConfig> = {}): UpdateConfig => ({
 });
 const rollback = (over: object = {}) => ({ ...at, ...checked, targetVersion: 1, ...noPrecondition, ...over });
 
-/** The schemas s1 and s2, and in p1 the config app in version 1. */
+/** Creates schemas s1 and s2, and version 1 of config `app` in project p1. */
 function aMachineWithConfig(): MachineWithLog {
   const machine = aConfigMachine();
   addSchema(machine, 's1');
@@ -41,8 +41,8 @@ const current = (machine: MachineWithLog) => machine.state.of(configs).get('p1',
 const revisionIn = ({ changes }: ReturnType<MachineWithLog['append']>) =>
   changes.find(({ table }) => table === configRevisions)?.after;
 
-describe('creating a config', () => {
-  it('stores version 1, one revision and the version of the schema, and tells', () => {
+describe('createConfig', () => {
+  it('stores version 1 with its revision and schema version, and emits an event', () => {
     const machine = aConfigMachine();
     addSchema(machine, 's1');
     const applied = machine.append(createConfig, { ...at, ...checked }, { actor: 'admin' });
@@ -53,15 +53,15 @@ describe('creating a config', () => {
   });
 
   it.each([
-    ['a key that is taken', {}, 'admin', 'key-taken'],
+    ['an existing key', {}, 'admin', 'key-taken'],
     [
-      'a schema that changed since',
+      'a schema that changed after validation',
       { key: 'new', closure: [{ schemaId: 's1', version: 2 }] },
       'admin',
       'schema-changed',
     ],
     [
-      'a schema that is gone',
+      'a deleted schema',
       { key: 'new', schemaId: 's', closure: [{ schemaId: 's', version: 1 }] },
       'admin',
       'schema-changed',
@@ -69,12 +69,12 @@ describe('creating a config', () => {
     ['an editor', { key: 'new' }, 'editor', 'forbidden'],
     ['a project where the actor has no role', { projectId: 'p2' }, 'admin', 'project-not-found'],
     ['a project that does not exist', { projectId: 'p3' }, 'root', 'project-not-found'],
-  ])('refuses %s', (_what, over, actor, code) => {
+  ])('rejects %s', (_what, over, actor, code) => {
     const machine = aMachineWithConfig();
     expect(machine.refused(createConfig, { ...at, ...checked, ...over }, { actor })).toBe(code);
   });
 
-  it('goes on from the version of the deletion', () => {
+  it('continues numbering after the deleted version', () => {
     const machine = aMachineWithConfig();
     expect(machine.run(deleteConfig, { ...at, ...noPrecondition }, root)).toEqual({ version: 2 });
     expect(machine.state.of(configTombstones).get('p1', 'app')).toMatchObject({ lastVersion: 2 });
@@ -83,8 +83,8 @@ describe('creating a config', () => {
   });
 });
 
-describe('updating a config', () => {
-  it('takes the next version and checks the version of the schema again', () => {
+describe('updateConfig', () => {
+  it('increments the version and rechecks the schema version', () => {
     const machine = aMachineWithConfig();
     changeSchema(machine, 's1');
     expect(current(machine)?.schemaVersion).toBe(1);
@@ -94,7 +94,7 @@ describe('updating a config', () => {
     expect(current(machine)).toMatchObject({ content: '2', createdBy: 'root', updatedBy: 'editor' });
   });
 
-  it('holds both preconditions', () => {
+  it('enforces both expectedVersion and If-Match', () => {
     const machine = aMachineWithConfig();
     const { modIndex = 0 } = current(machine) ?? {};
     const rejected = (over: object) => machine.attempt(updateConfig, update(over), root);
@@ -107,7 +107,7 @@ describe('updating a config', () => {
     expect(rejected({ expectedVersion: 1, ifMatch: modIndex })).toMatchObject({ status: 'applied' });
   });
 
-  it('lets only a project administrator change the schema', () => {
+  it('allows only a project admin to change the schema', () => {
     const machine = aMachineWithConfig();
     const move = update({ schemaId: 's2', closure: [{ schemaId: 's2', version: 1 }], namesSchema: true });
     expect(machine.refused(updateConfig, move, { actor: 'editor' })).toBe('forbidden');
@@ -115,7 +115,7 @@ describe('updating a config', () => {
     expect(machine.run(updateConfig, move, { actor: 'admin' })).toMatchObject({ schemaId: 's2', version: 3 });
   });
 
-  it('is checked again when the config got another schema in between', () => {
+  it('requires revalidation if the config was moved to another schema', () => {
     const machine = aMachineWithConfig();
     const stale = update();
     const move = update({ schemaId: 's2', closure: [{ schemaId: 's2', version: 1 }], namesSchema: true });
@@ -123,15 +123,15 @@ describe('updating a config', () => {
     expect(machine.refused(updateConfig, stale, { actor: 'editor' })).toBe('schema-changed');
   });
 
-  it('refuses viewers and missing configs', () => {
+  it('rejects viewers and missing configs', () => {
     const machine = aMachineWithConfig();
     expect(machine.refused(updateConfig, update(), { actor: 'viewer' })).toBe('forbidden');
     expect(machine.refused(updateConfig, update({ key: 'none' }), { actor: 'editor' })).toBe('config-not-found');
   });
 });
 
-describe('rolling a config back', () => {
-  it('makes a new version that names its target', () => {
+describe('rollbackConfig', () => {
+  it('creates a new version that records the target version', () => {
     const machine = aMachineWithConfig();
     machine.run(updateConfig, update(), root);
     const applied = machine.append(rollbackConfig, rollback({ content: '1' }), { actor: 'admin' });
@@ -142,24 +142,29 @@ describe('rolling a config back', () => {
 
   it.each([
     ['an editor', {}, 'editor', 'forbidden'],
-    ['a version that never was', { targetVersion: 2 }, 'admin', 'revision-not-found'],
-    ['another schema than the config has now', { schemaId: 's2' }, 'admin', 'schema-changed'],
-    ['a schema that changed since', { closure: [{ schemaId: 's1', version: 3 }] }, 'admin', 'schema-changed'],
+    ['a nonexistent version', { targetVersion: 2 }, 'admin', 'revision-not-found'],
+    ["a schema other than the config's current one", { schemaId: 's2' }, 'admin', 'schema-changed'],
+    [
+      'a schema that changed after validation',
+      { closure: [{ schemaId: 's1', version: 3 }] },
+      'admin',
+      'schema-changed',
+    ],
     ['a stale expectedVersion', { expectedVersion: 7 }, 'admin', 'version-conflict'],
-    ['a config that is gone', { key: 'none' }, 'admin', 'config-not-found'],
-  ])('refuses %s', (_what, over, actor, code) => {
+    ['a missing config', { key: 'none' }, 'admin', 'config-not-found'],
+  ])('rejects %s', (_what, over, actor, code) => {
     expect(aMachineWithConfig().refused(rollbackConfig, rollback(over), { actor })).toBe(code);
   });
 });
 
-describe('deleting a config', () => {
-  it('is a revision without content', () => {
+describe('deleteConfig', () => {
+  it('writes a revision without content', () => {
     const applied = aMachineWithConfig().append(deleteConfig, { ...at, ...noPrecondition }, { actor: 'admin' });
     expect(revisionIn(applied)).toMatchObject({ version: 2, operation: 'delete', content: null, schemaId: 's1' });
     expect(applied.events).toMatchObject([{ type: 'config.deleted', payload: { version: 2, config: { version: 1 } } }]);
   });
 
-  it('holds a precondition and needs a project administrator', () => {
+  it('enforces preconditions and requires a project admin', () => {
     const machine = aMachineWithConfig();
     const refused = (over: object, actor = 'admin') =>
       machine.refused(deleteConfig, { ...at, ...noPrecondition, ...over }, { actor });
@@ -169,7 +174,7 @@ describe('deleting a config', () => {
     expect(refused({ key: 'none' })).toBe('config-not-found');
   });
 
-  it('goes with its project, and so do tombstones', () => {
+  it('removes configs and tombstones when the project is deleted', () => {
     const machine = aMachineWithConfig();
     addConfig(machine, 'p1', 'gone', 's1');
     machine.run(deleteConfig, { ...at, key: 'gone', ...noPrecondition }, root);

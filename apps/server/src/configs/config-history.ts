@@ -20,10 +20,10 @@ import { ConfigRevisionEntity } from './config-revision.entity';
 import type { DiffQuery, RevisionItemDto, RevisionsQuery } from './config-revisions.dto';
 import { lastChangeOf } from './config.rules';
 
-/** In bytes. A page has up to 200 versions, and the contents of all are in memory to compare them. */
+/** A page has up to 200 versions, and all of their contents are held in memory to diff them. */
 const longestCompared = 50_000;
 
-/** All versions of a config, even of a deleted one. They are stored only in PostgreSQL. */
+/** Reads the versions of a config, including a deleted one. They are stored only in PostgreSQL. */
 @Injectable()
 export class ConfigHistory implements OnModuleDestroy {
   readonly #diff = new TextDiff();
@@ -49,7 +49,7 @@ export class ConfigHistory implements OnModuleDestroy {
       await slices.next();
     }
     if (query.content === 'false') return { ...page, items };
-    // The page was sized without the changes.
+    // The page was sized without the diffs, so it may need trimming.
     const limits = { limit: query.limit, maxBytes: this.environment.maxResponseBytes };
     const fitting = toPage(
       items,
@@ -60,7 +60,9 @@ export class ConfigHistory implements OnModuleDestroy {
     return { items: fitting.items, nextCursor: fitting.nextCursor ?? page.nextCursor };
   }
 
-  /** The contents of these versions and of the one before them, without those that are too long to compare for a list. */
+  /**
+   * Loads the contents of these versions and the one before them, skipping any that are too large to diff in a list.
+   */
   async #shortContents(
     projectId: string,
     key: string,
@@ -73,7 +75,7 @@ export class ConfigHistory implements OnModuleDestroy {
         .createQueryBuilder('row')
         .select(['row.version AS version', 'row.content AS content'])
         .where({ projectId, key, version: Between(oldest - 1, newest) })
-        .andWhere('(row.content IS NULL OR octet_length(row.content) <= :longestCompared)', { longestCompared })
+        .andWhere('(row.content IS NULL OR octet_length(row.content) <= :maxBytes)', { maxBytes: longestCompared })
         .getRawMany<{ readonly version: number; readonly content: string | null }>(),
     );
     return new Map([[0, null], ...rows.map(({ version, content }) => [version, content] as const)]);
@@ -92,7 +94,10 @@ export class ConfigHistory implements OnModuleDestroy {
     return this.#present(await this.revision(projectId, key, version, context), context);
   }
 
-  /** The bytes of a `DiffDto`: it may be large, and is written where it was made. */
+  /**
+   * Returns a serialized `DiffDto`. The diff can be large, so it is serialized where it is computed and not parsed
+   * again.
+   */
   async diff(projectId: string, key: string, { from, to }: DiffQuery, context: RequestContext) {
     const before = await this.withContent(projectId, key, from, context);
     const after = await this.withContent(projectId, key, to, context);
@@ -104,22 +109,22 @@ export class ConfigHistory implements OnModuleDestroy {
     return new StreamableFile(Buffer.concat(answer), { type: 'application/json; charset=utf-8' });
   }
 
-  /** The changes between two canonical texts: `before` is null for a creation, `after` for a deletion. */
+  /** Diffs two canonical JSON texts. `before` is null for a creation, and `after` is null for a deletion. */
   changes(before: string | null, after: string | null, maxBytes: number): Promise<JsonText> {
     return this.#diff.changes(before, after, maxBytes);
   }
 
-  /** The thread that compares contents would keep the process alive. */
+  /** The diff worker thread would otherwise keep the process alive. */
   async onModuleDestroy(): Promise<void> {
     await this.#diff.close();
   }
 
-  /** The canonical text of a version; a deletion has none and is not found. */
+  /** Returns the canonical JSON of a version. Rejects as not found if the version is a deletion. */
   async contentOf(projectId: string, key: string, version: number, context: RequestContext): Promise<string> {
     return (await this.withContent(projectId, key, version, context)).content;
   }
 
-  /** A version that is no deletion. */
+  /** Loads a version, rejecting if it is a deletion. */
   async withContent(projectId: string, key: string, version: number, context: RequestContext) {
     const revision = await this.revision(projectId, key, version, context);
     const { content, schemaId, schemaVersion, baseVersion = null } = revision;
@@ -131,7 +136,7 @@ export class ConfigHistory implements OnModuleDestroy {
     const revision = await this.#query(projectId, key, context, (revisions) =>
       revisions.findOneBy({ projectId, key, version }),
     );
-    return revision ?? reject('revision-not-found', `The config ${key} never had a version ${version}.`);
+    return revision ?? reject('revision-not-found', `Config ${key} has no version ${version}.`);
   }
 
   async #query<T>(

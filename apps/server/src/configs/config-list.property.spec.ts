@@ -33,8 +33,8 @@ function plainly(rows: Iterable<ConfigEntity>, wanted: { projectId: string; q: s
     .sort((a, b) => (a < b ? -1 : 1));
 }
 
-describe('the list of configs', () => {
-  it('gives, page by page, what a plain look at all of them finds, whatever changed between two searches', async () => {
+describe('ConfigList', () => {
+  it('returns the same keys across pages as a full scan, after any sequence of changes', async () => {
     const property = fc.asyncProperty(fc.array(step, { minLength: 1, maxLength: 60 }), async (steps) => {
       const state = new State([configs, schemas] as never, []);
       const list = new ConfigList({ state } as unknown as ConsensusService, parseEnvironment({}));

@@ -11,11 +11,11 @@ import { parseEnvironment } from '../common/settings/env';
 import { deleteConfig } from './commands/delete-config.command';
 import { ConfigList } from './config-list';
 
-/** More than two slices of a search, by the clock of these tests. */
+/** Enough configs for a search to take more than two time slices on the mocked clock. */
 const count = 11_000;
 const keyOf = (each: number): string => `k${String(each).padStart(5, '0')}${each % 3000 === 2999 ? '-X' : ''}`;
 
-/** Keys in their order: k00000, k00001, ...; each three thousandth ends in -X, the contents are 1. */
+/** Creates the keys k00000, k00001, and so on, all with content 1. Every 3,000th key ends in -X. */
 function aMachineWithMany() {
   const machine = aConfigMachine();
   addSchema(machine, 's');
@@ -24,7 +24,7 @@ function aMachineWithMany() {
   return machine;
 }
 
-describe('a search in many configs', () => {
+describe('searching many configs', () => {
   const machine = aMachineWithMany();
   const list = new ConfigList(consensusOf(machine), parseEnvironment({}));
   const found = async (query: object) => {
@@ -32,14 +32,14 @@ describe('a search in many configs', () => {
     return { keys: items.map(({ key }) => key), nextCursor };
   };
 
-  /** A search is over before a real clock would have it wait, so every look at this one takes three milliseconds. */
+  /** On a real clock the search would finish within one time slice, so advance this one by 3 ms per reading. */
   beforeEach(() => {
     let now = performance.now();
     jest.spyOn(performance, 'now').mockImplementation(() => (now += 3));
   });
   afterEach(() => jest.restoreAllMocks());
 
-  it('goes through all of them, page by page', async () => {
+  it('pages through all matches', async () => {
     const first = await found({ limit: 2 });
     expect(first.keys).toEqual(['k02999-X', 'k05999-X']);
     expect(await found({ limit: 2, cursor: first.nextCursor })).toEqual({ keys: ['k08999-X'], nextCursor: null });
@@ -47,7 +47,7 @@ describe('a search in many configs', () => {
     expect(await found({ prefix: 'k05' })).toEqual({ keys: ['k05999-X'], nextCursor: null });
   });
 
-  it('lets other work be done meanwhile, and ends with the time of the request', async () => {
+  it('yields to the event loop and stops at the request deadline', async () => {
     let turns = 0;
     let other = setImmediate(function turn() {
       turns += 1;
@@ -60,7 +60,7 @@ describe('a search in many configs', () => {
     await expect(late).rejects.toMatchObject({ code: 'timeout' });
   });
 
-  it('goes on behind a config that is gone, and sees what changed before its turn came', async () => {
+  it('resumes after a deleted config and sees changes to keys it has not reached yet', async () => {
     const searched = found({});
     for (let each = 0; each < 2_000; each++) {
       machine.run(deleteConfig, { projectId: 'p1', key: keyOf(each), expectedVersion: null, ifMatch: null }, root);

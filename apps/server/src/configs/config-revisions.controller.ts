@@ -29,7 +29,7 @@ export class ConfigRevisionsController {
   @ApiOperation({
     operationId: 'listRevisions',
     summary: 'List the revisions of a config',
-    description: 'Newest first, also after deletion. Members of the project.',
+    description: 'Returns revisions newest first, even if the config was deleted. Requires the `viewer` role.',
   })
   @Reads(PageOf(RevisionItemDto), { list: true, problems: ['project-not-found', 'config-not-found'] })
   list(
@@ -45,8 +45,8 @@ export class ConfigRevisionsController {
   @Requires(projectRole('viewer'))
   @ApiOperation({
     operationId: 'getRevision',
-    summary: 'Get one revision of a config',
-    description: 'Also after deletion. Members of the project.',
+    summary: 'Get a revision of a config',
+    description: 'Works even if the config was deleted. Requires the `viewer` role.',
   })
   @Reads(RevisionDto, { problems: ['project-not-found', 'config-not-found', 'revision-not-found'] })
   get(
@@ -64,7 +64,9 @@ export class ConfigRevisionsController {
     operationId: 'diffRevisions',
     summary: 'Compare two versions of a config',
     description:
-      'As a JSON Patch (RFC 6902) and as a list of changes. An object or array within which too much changed (10,000 changes, or more than MAX_RESPONSE_BYTES) is one replacement. A deletion has no content to compare. Members of the project.',
+      'Returns the difference as a JSON Patch (RFC 6902) and as a list of changes. An object or array with too ' +
+      'many changes (10,000, or more than MAX_RESPONSE_BYTES) is reported as a single replacement. Deletions ' +
+      'have no content and cannot be compared. Requires the `viewer` role.',
   })
   @Reads(DiffDto, { list: true, problems: ['project-not-found', 'config-not-found', 'revision-not-found'] })
   diff(
@@ -82,9 +84,11 @@ export class ConfigRevisionsController {
   @Tagged()
   @ApiOperation({
     operationId: 'rollbackConfig',
-    summary: 'Bring an old content back',
+    summary: 'Roll back a config',
     description:
-      "Makes a new version with the content of `targetVersion`, checked against the config's schema as it is now, or with `withSchema` against the one that the version had. Needs `expectedVersion` or If-Match. Project administrators.",
+      "Creates a new version with the content of `targetVersion`. The content is validated against the config's " +
+      'current schema or, with `withSchema`, against the schema that the target version used. Requires ' +
+      '`expectedVersion` or If-Match, and the `admin` role.',
   })
   @Writes(ConfigDto, {
     problems: [

@@ -16,16 +16,21 @@ import { TakesTrueOrFalse } from '../common/http/true-or-false';
 import { baseVersion, configContent, key, version } from './configs.dto';
 
 export class RollbackDto {
-  @ApiProperty({ ...version, example: 1, description: 'The version whose content comes back, as a new version.' })
-  @IsInt({ message: 'must be a whole number from 1' })
-  @Min(1, { message: 'must be a whole number from 1' })
+  @ApiProperty({
+    ...version,
+    example: 1,
+    description: 'The version to roll back to. Its content becomes a new version.',
+  })
+  @IsInt({ message: 'must be a positive integer' })
+  @Min(1, { message: 'must be a positive integer' })
   @Max(largestVersion)
   readonly targetVersion: number;
 
   @ApiPropertyOptional({
     default: false,
     description:
-      'Bring the schema back too that the version had, in its version of now. Without this the content is checked against the schema that the config has.',
+      "If true, also switches back to the schema that the target version used, at that schema's latest version. " +
+      "Otherwise the content is validated against the config's current schema.",
   })
   @IsOptional()
   @IsBoolean()
@@ -42,18 +47,18 @@ export class RollbackDto {
 }
 
 export class DiffQuery extends ReadQuery {
-  @ApiProperty({ ...version, example: 1, description: 'The older version, usually.' })
+  @ApiProperty({ ...version, example: 1, description: 'The version to compare from, usually the older one.' })
   @TakesVersion()
   readonly from: number;
 
-  @ApiProperty({ ...version, example: 2, description: 'The version to compare it with.' })
+  @ApiProperty({ ...version, example: 2, description: 'The version to compare to.' })
   @TakesVersion()
   readonly to: number;
 }
 
 const revisionContent = {
   ...configContent,
-  description: 'Null for a deletion (and for a content that is null).',
+  description: 'The content of this version. Null for a deletion, or if the content itself is null.',
 };
 
 export class RevisionDto {
@@ -85,11 +90,11 @@ export class RevisionDto {
     ...version,
     nullable: true,
     example: null,
-    description: 'The version whose content this brought back.',
+    description: 'For a rollback, the version that was restored.',
   })
   readonly targetVersion: number | null;
 
-  @ApiProperty({ type: 'integer', example: 42, description: 'Log index of the change.' })
+  @ApiProperty({ type: 'integer', example: 42, description: 'The log index of the change.' })
   readonly modIndex: number;
 
   @ApiProperty({ format: 'date-time', example: '2026-01-31T12:00:00.000Z' })
@@ -101,7 +106,12 @@ export class RevisionDto {
   @ApiProperty(nameProperty)
   readonly createdByName: string | null;
 
-  @ApiProperty({ type: String, nullable: true, example: null, description: 'Why, in the words of whoever changed it.' })
+  @ApiProperty({
+    type: String,
+    nullable: true,
+    example: null,
+    description: 'The reason for the change, as given by its author.',
+  })
   readonly note: string | null;
 
   @ApiPropertyOptional({ ...version, description: baseVersion })
@@ -112,38 +122,39 @@ class PatchOperationDto {
   @ApiProperty({ enum: ['add', 'remove', 'replace'], example: 'replace' })
   readonly op: 'add' | 'remove' | 'replace';
 
-  @ApiProperty({ description: 'JSON pointer into the content.', example: '/port' })
+  @ApiProperty({ description: 'A JSON Pointer into the content.', example: '/port' })
   readonly path: string;
 
-  @AnyJson({ required: false, description: 'Not with remove.', example: 5433 })
+  @AnyJson({ required: false, description: 'The new value. Omitted for `remove`.', example: 5433 })
   readonly value?: JsonValue;
 }
 
 export class ChangeDto {
-  @ApiProperty({ description: 'JSON pointer into the content.', example: '/port' })
+  @ApiProperty({ description: 'A JSON Pointer into the content.', example: '/port' })
   readonly pointer: string;
 
   @ApiProperty({
     required: false,
     type: [Number],
     description:
-      'Which parts of `pointer`, counted from 0, are positions in lists and not names: `[1]` for `/rules/16/share`. Left out if none is.',
+      'The zero-based segments of `pointer` that are array indexes rather than field names, for example `[1]` ' +
+      'for `/rules/16/share`. Omitted if there are none.',
   })
   readonly positions?: readonly number[];
 
   @ApiProperty({ enum: ['added', 'removed', 'changed'], example: 'changed' })
   readonly kind: 'added' | 'removed' | 'changed';
 
-  @AnyJson({ required: false, description: 'Not with added.', example: 5432 })
+  @AnyJson({ required: false, description: 'The old value. Omitted for `added`.', example: 5432 })
   readonly before?: JsonValue;
 
-  @AnyJson({ required: false, description: 'Not with removed.', example: 5433 })
+  @AnyJson({ required: false, description: 'The new value. Omitted for `removed`.', example: 5433 })
   readonly after?: JsonValue;
 
   @ApiPropertyOptional({
     example: false,
     description:
-      'The values are left out, because the dry run of an import or promotion would exceed MAX_RESPONSE_BYTES.',
+      'True if the values were omitted because the dry run of an import or promotion would exceed MAX_RESPONSE_BYTES.',
   })
   readonly isCut?: boolean;
 }
@@ -152,13 +163,17 @@ export class ShownChangeDto extends OmitType(ChangeDto, ['isCut']) {
   @ApiProperty({
     example: false,
     description:
-      'A value is longer than 1,000 characters and left out, or the pointer is longer than 256 and shortened. The revision of the config has both.',
+      'True if a value longer than 1,000 characters was omitted, or a pointer longer than 256 was truncated. Get ' +
+      'the revision for the full data.',
   })
   readonly isCut: boolean;
 }
 
 export class RevisionsQuery extends VersionsQuery {
-  @TakesTrueOrFalse('false', 'true: the items have `changes`, the first values that differ from the version before.')
+  @TakesTrueOrFalse(
+    'false',
+    'If true, each item includes `changes`: the first few values that differ from the previous version.',
+  )
   readonly changes?: TrueOrFalse;
 }
 
@@ -170,11 +185,15 @@ export class RevisionItemDto extends OmitType(RevisionDto, ['content']) {
     type: [ShownChangeDto],
     maxItems: 5,
     description:
-      'Only with `changes=true`: the first values that this version has changed. Left out if its content or the one before has more than 50,000 bytes; `GET .../diff` compares those.',
+      'The first few values changed by this version. Present only with `changes=true`, and omitted if this or ' +
+      'the previous content exceeds 50,000 bytes. Use `GET .../diff` for larger contents.',
   })
   readonly changes?: readonly ShownChangeDto[];
 
-  @ApiPropertyOptional({ example: false, description: 'Whether it has changed more than `changes` shows.' })
+  @ApiPropertyOptional({
+    example: false,
+    description: 'Whether this version changed more than is listed in `changes`.',
+  })
   readonly hasMoreChanges?: boolean;
 }
 
@@ -185,15 +204,18 @@ export class DiffDto {
   @ApiProperty({ ...version, example: 2 })
   readonly to: number;
 
-  @ApiProperty({ type: NamedSchemaDto, description: 'What `from` was checked against.' })
+  @ApiProperty({ type: NamedSchemaDto, description: 'The schema that `from` was validated against.' })
   readonly previousSchema: NamedSchemaDto;
 
-  @ApiProperty({ type: NamedSchemaDto, description: 'What `to` was checked against.' })
+  @ApiProperty({ type: NamedSchemaDto, description: 'The schema that `to` was validated against.' })
   readonly schema: NamedSchemaDto;
 
-  @ApiProperty({ type: [PatchOperationDto], description: 'RFC 6902: turns the content of `from` into that of `to`.' })
+  @ApiProperty({ type: [PatchOperationDto], description: 'A JSON Patch (RFC 6902) that transforms `from` into `to`.' })
   readonly patch: readonly PatchOperationDto[];
 
-  @ApiProperty({ type: [ChangeDto], description: 'The same for people: what is there no longer, newly, or different.' })
+  @ApiProperty({
+    type: [ChangeDto],
+    description: 'The same difference as a readable list of added, removed and changed values.',
+  })
   readonly changes: readonly ChangeDto[];
 }

@@ -25,9 +25,10 @@ export class ConfigSearchController {
   @Requires(anyUser)
   @ApiOperation({
     operationId: 'findConfigs',
-    summary: 'Find configs in all projects',
+    summary: 'Search configs across projects',
     description:
-      'Looks for a text in the keys and contents of all projects in which you have a role, environments too. In the order of project ids and keys, without content.',
+      'Searches the keys and contents of all projects and environments where you have a role. Results are sorted ' +
+      'by project ID and key, and do not include content.',
   })
   @Reads(PageOf(FoundConfigDto), { list: true })
   find(@Query() query: FindConfigsQuery, @Ctx() context: RequestContext) {
@@ -38,8 +39,8 @@ export class ConfigSearchController {
   @Requires(anyUser)
   @ApiOperation({
     operationId: 'getLastChanges',
-    summary: 'The last change of a config in each project',
-    description: 'Who made it, when, and to which config; a deletion counts too.',
+    summary: 'Get the latest config change in each project',
+    description: 'Returns the author, time and key of the latest change, including deletions.',
   })
   @Reads(LastChangesDto, { list: true })
   async lastChangesOf(@Query() { projectIds, environments }: LastChangesQuery, @Ctx() context: RequestContext) {

@@ -2,10 +2,13 @@ import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { ConfigItemDto } from './configs.dto';
 
 export class FoundValueDto {
-  @ApiProperty({ example: '/database/host', description: 'JSON pointer into the content.' })
+  @ApiProperty({ example: '/database/host', description: 'A JSON Pointer into the content.' })
   readonly pointer: string;
 
-  @ApiProperty({ example: 'db.internal', description: 'The value as text; of a long one the part with the word.' })
+  @ApiProperty({
+    example: 'db.internal',
+    description: 'The value as a string. A long value is truncated to the part that matches.',
+  })
   readonly text: string;
 }
 
@@ -13,7 +16,7 @@ export class FoundConfigDto extends ConfigItemDto {
   @ApiPropertyOptional({
     type: [FoundValueDto],
     description:
-      'With `match=words`: the values, at most three, that have the words which are neither in the key nor in the names of the project.',
+      "With `match=words`, up to three values that contain the search words not found in the key or the project's names.",
   })
   readonly matches?: readonly FoundValueDto[];
 }

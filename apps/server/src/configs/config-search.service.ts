@@ -25,20 +25,20 @@ import { WordMatcher } from './word-matcher';
 
 export type FoundConfig = ConfigView & { readonly matches?: readonly FoundValue[] };
 
-/** Which projects are searched, one round after the other. */
+/** The subset of projects searched in one pass. */
 type Round = 'all' | 'production' | 'others';
 
-/** How much of the contents is read again to show what was found in them, in characters. */
+/** Maximum number of content characters that are rescanned to build excerpts. */
 const mostRead = 4 * 1024 ** 2;
 
-/** The console shows the same environments in red. */
+/** The console highlights the same environments in red. */
 const isProduction = (project: Pick<ProjectEntity, 'name'>): boolean =>
   /prod|live|prd/i.test(placeOf(project).environment ?? '');
 
 const isIn = (round: Round, project: ProjectEntity): boolean =>
   round === 'all' || isProduction(project) === (round === 'production');
 
-/** Finds configs in all projects that the caller sees, one project after the other. */
+/** Searches the configs of all projects that the caller can see, one project at a time. */
 @Injectable()
 export class ConfigSearchService {
   constructor(
@@ -58,7 +58,7 @@ export class ConfigSearchService {
     const rounds: readonly Round[] = words ? ['production', 'others'] : ['all'];
     let round = position[2] === 'others' ? 1 : 0;
     let [projectId] = position;
-    // The role in it may have ended since the page before.
+    // The caller may have lost access to this project since the previous page.
     if (projectId !== undefined && this.#isVisible(context, projectId)) await lookIn(projectId, position[1]);
     while (!search.isFull) {
       const next = this.#projectAfter(projectId, rounds[round] ?? 'all', context);
@@ -88,7 +88,7 @@ export class ConfigSearchService {
     return project && isProduction(project) ? 'production' : 'others';
   }
 
-  /** Those of the project and of its environment, as far as the caller knows them. */
+  /** Returns the project's name and, for an environment, the name of its base project if the caller can see it. */
   #namesOf(projectId: string, caller: Caller): readonly string[] {
     const rows = this.consensus.state.of(projects);
     const project = rows.get(projectId);

@@ -6,7 +6,7 @@ import { TextMatcher } from './config-search';
 
 const config = (key: string, content: string): ConfigEntity => ({ key, content }) as ConfigEntity;
 
-/** Both with the signature that the first look leaves and with the one that the second finds. */
+/** Matches twice, first computing the signature and then using the cached one, and checks that the results agree. */
 function finds(text: string, row: ConfigEntity): boolean {
   const passed: PassedRow<ConfigEntity> = { row, memo: undefined };
   const first = new TextMatcher(text).matches(passed);
@@ -14,16 +14,16 @@ function finds(text: string, row: ConfigEntity): boolean {
   return first;
 }
 
-describe('a search', () => {
+describe('TextMatcher', () => {
   it.each([
     ['a key', config('service.Area-1', '{}'), 'AREA'],
-    ['a content', config('a', '{"host":"Db.Example.com"}'), 'db.example'],
+    ['text in the content', config('a', '{"host":"Db.Example.com"}'), 'db.example'],
     ['one or two characters', config('a', '"zq"'), 'zq'],
-    ['characters beyond ASCII', config('a', '"Grüße aus Köln"'), 'GRÜSS'.slice(0, 3)],
-    ['characters of any script', config('a', '"Дом на холме"'), 'НА ХОЛМЕ'],
-    ['ASCII beside them', config('a', '"Grüße aus Köln"'), 'e AUS k'],
-    ['a letter by its sign', config('a', '"Ké"'), '\u212aÉ'],
-    ['what looks like a pattern', config('a', '"a.*b[c]"'), '.*B[C'],
+    ['non-ASCII characters', config('a', '"Grüße aus Köln"'), 'GRÜSS'.slice(0, 3)],
+    ['non-Latin text', config('a', '"Дом на холме"'), 'НА ХОЛМЕ'],
+    ['ASCII next to non-ASCII characters', config('a', '"Grüße aus Köln"'), 'e AUS k'],
+    ['the letter K by the Kelvin sign', config('a', '"Ké"'), '\u212aÉ'],
+    ['regex metacharacters literally', config('a', '"a.*b[c]"'), '.*B[C'],
   ])('finds %s', (_what, row, text) => {
     expect(finds(text, row)).toBe(true);
     expect(holds(row, text)).toBe(true);
@@ -31,34 +31,34 @@ describe('a search', () => {
 
   it.each([
     ['a Windows path', '{"dir":"C:\\\\temp\\\\x"}', 'C:\\temp'],
-    ['a quoted word in a text', '{"say":"a \\"b\\" c"}', 'a "b" c'],
-    ['a member copied from formatted output', '{"host":"x","port":1}', '"host": "x",\n  "port": 1'],
-    ['a list copied from formatted output', '{"a":[true,"b"]}', '"a": [\n    true,\n    "b"\n  ]'],
-    ['a number as YAML shows it', '{"host":"x","port":8080}', 'port: 80'],
-    ['a text as YAML shows it', '{"host":"db.example.com"}', 'Host:  db.ex'],
-    ['a path as a form shows it', '{"dir":"C:\\\\temp"}', 'dir: C:\\temp'],
-    ['a text with a colon as YAML shows it', '{"note":"see: x"}', 'note: see: x'],
-    ['an accent typed apart from its letter', '{"name":"Café"}', 'Cafe\u0301'],
-    ['an accent stored apart from its letter', '{"name":"Cafe\u0301"}', 'café'],
-  ])('finds %s as people type it', (_what, content, text) => {
+    ['a quoted word in a string', '{"say":"a \\"b\\" c"}', 'a "b" c'],
+    ['a field copied from pretty-printed JSON', '{"host":"x","port":1}', '"host": "x",\n  "port": 1'],
+    ['an array copied from pretty-printed JSON', '{"a":[true,"b"]}', '"a": [\n    true,\n    "b"\n  ]'],
+    ['a number in YAML syntax', '{"host":"x","port":8080}', 'port: 80'],
+    ['a string in YAML syntax', '{"host":"db.example.com"}', 'Host:  db.ex'],
+    ['a path as displayed in a form', '{"dir":"C:\\\\temp"}', 'dir: C:\\temp'],
+    ['a YAML string that contains a colon', '{"note":"see: x"}', 'note: see: x'],
+    ['a composed accent by its decomposed form', '{"name":"Café"}', 'Cafe\u0301'],
+    ['a decomposed accent by its composed form', '{"name":"Cafe\u0301"}', 'café'],
+  ])('finds %s', (_what, content, text) => {
     expect(finds(text, config('a', content))).toBe(true);
   });
 
-  it('takes a member of YAML for no other member, and for no other value', () => {
+  it('does not match a YAML-style query against another field or value', () => {
     for (const content of ['{"port":443}', '{"ports":80}', '{"port":[80]}'])
       expect(finds('port: 80', config('a', content))).toBe(false);
   });
 
-  it('does not find across the end of the key', () => {
+  it('does not match across the boundary of key and content', () => {
     expect(finds('key12', config('key', '12'))).toBe(false);
   });
 
-  it('takes no character beyond ASCII for an ASCII letter', () => {
+  it('does not match an ASCII letter against a non-ASCII case variant', () => {
     expect(finds('mask', config('a', '"ma\u017fk"'))).toBe(false);
     expect(finds('kelvin', config('a', '"\u212aelvin"'))).toBe(false);
   });
 
-  it('answers as a plain test of every text would, for contents of every size', () => {
+  it('agrees with a plain scan for contents of any size', () => {
     const letters = fc.constantFrom(...'abABs12.éÉßẞσςΣıİI\u017f\u212aKǅǆ漢{"');
     const text = (maxLength: number) => fc.string({ unit: letters, maxLength });
     const content = fc.oneof(
@@ -74,7 +74,7 @@ describe('a search', () => {
     );
   });
 
-  it('takes for the same what a regular expression takes for the same', () => {
+  it('folds case exactly like a regular expression', () => {
     for (let code = 0; code < 65_536; code++) {
       const unit = String.fromCharCode(code);
       for (const other of [unit.toUpperCase(), unit.toLowerCase()]) {
@@ -88,7 +88,7 @@ describe('a search', () => {
     }
   });
 
-  it('keeps a signature in proportion to the config, between 8 bytes and 8 KiB', () => {
+  it('sizes the signature in proportion to the config, from 8 bytes to 8 KiB', () => {
     const signatureOf = (content: string): string => {
       const passed: PassedRow<ConfigEntity> = { row: config('key', content), memo: undefined };
       new TextMatcher('wanted').matches(passed);
@@ -101,7 +101,7 @@ describe('a search', () => {
     expect(signatureOf('x'.repeat(1_000_000))).toHaveLength(8_192);
   });
 
-  it('reads few of the configs that do not hold the text', () => {
+  it('skips most configs that do not contain the text', () => {
     const configs = Array.from({ length: 1_000 }, (_, n): PassedRow<ConfigEntity> => {
       const content = JSON.stringify({
         host: `${(n * 7_919).toString(36)}.example.com`,

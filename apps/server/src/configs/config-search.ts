@@ -16,7 +16,7 @@ export interface KeyRange {
   readonly after: string | undefined;
 }
 
-/** How much is searched between two checks of the clock, in characters: a small part of a slice. */
+/** Characters searched between clock checks. This is a small fraction of a time slice. */
 const effortBetweenLooks = 32_768;
 
 export const optionsOf = ({ projectId, prefix, after }: KeyRange) => ({
@@ -24,19 +24,19 @@ export const optionsOf = ({ projectId, prefix, after }: KeyRange) => ({
   after: after === undefined ? undefined : encodeKey([projectId, after]),
 });
 
-/** Decides which configs are found, and counts its work. */
+/** Decides whether a config matches, and tracks how much work that took. */
 export interface ConfigMatcher {
-  /** The work so far, in searched characters. */
+  /** The work done so far, measured in characters searched. */
   readonly effort: number;
   matches(passed: PassedRow<ConfigEntity>): boolean;
 }
 
 /**
- * Looks for a text in the state in memory. It does so in slices, each of which continues after the last key, so a
- * search over many configs sees each one as it is at that moment.
+ * Searches the in-memory state in time slices. Each slice resumes after the last key, so a long search is not a
+ * snapshot: it sees each config as it is when it gets there.
  */
 export class ConfigSearch {
-  /** Includes one more config than requested, if there is one. */
+  /** Holds up to `limit + 1` configs. The extra one signals that there is another page. */
   readonly found: ConfigEntity[] = [];
   readonly #matcher: ConfigMatcher;
   readonly #slices = new Slices();
@@ -65,7 +65,7 @@ export class ConfigSearch {
     }
   }
 
-  /** The config after which the search has to continue; undefined if it is finished. */
+  /** Searches for one time slice. Returns the config to resume after, or undefined when done. */
   #slice(range: KeyRange): ConfigEntity | undefined {
     let lookAt = this.#matcher.effort + effortBetweenLooks;
     for (const passed of this.state().of(configs).walk('byProject', [range.projectId], optionsOf(range))) {
@@ -79,19 +79,22 @@ export class ConfigSearch {
   }
 }
 
-/** The cost of looking at a config, and of signing one of its characters, in characters searched in the same time. */
+/** The cost of visiting a config and of adding one character to a signature, in the unit of `effort`. */
 const effortOfLook = 32;
 const effortOfSigning = 4;
 
 /**
- * Finds a text in the key and content of a config, ignoring case. An index would make every update several times as
- * expensive. Instead, each config that a search has looked at keeps a signature until it changes. Later searches read
- * only the few configs that may contain their text.
+ * Matches text in a config's key and content, ignoring case. A search index would make every update several times more
+ * expensive. Instead, the first search caches an n-gram signature on each config until it changes, and later searches
+ * scan only the configs whose signature may contain the text.
  */
 export class TextMatcher implements ConfigMatcher {
-  /** Not one with `|`: V8 misses texts if spellings differ in a letter and its sign, such as K and that of Kelvin. */
+  /**
+   * Separate patterns instead of one alternation: V8 misses matches when alternatives differ only by a case variant,
+   * such as K and the Kelvin sign.
+   */
   readonly #patterns: readonly RegExp[];
-  /** The sequences of each spelling. */
+  /** The n-grams of each spelling. */
   readonly #grams: readonly (readonly Gram[])[];
   #effort = 0;
 
@@ -127,17 +130,17 @@ export class TextMatcher implements ConfigMatcher {
 }
 
 /**
- * An accented letter can be one character or two. Contents are stored as they were sent, so this searches for both
- * forms; only texts with such letters cost more.
+ * An accented letter can be composed or decomposed. Contents are stored as sent, so search for both forms. Only queries
+ * with such letters cost more.
  */
 const spellingsOf = (text: string): readonly string[] => [text, text.normalize('NFC'), text.normalize('NFD')];
 
-/** `port: 80`, as in YAML and forms. The name may be cut off at the start, the value at the end. */
+/** Matches `port: 80`, as displayed in YAML and forms. The query may start inside the name and end inside the value. */
 const shownMember = /^([^"\n]*?[^"\s]): +(?=[^"\s][^"\n]*$)/;
 
 /**
- * The possible spellings in JSON: as typed; escaped as in a string (`C:\\temp` for `C:\temp`); without the white space
- * that formatted output has between names and values; and as a member with its quotes, if it looks like one.
+ * Returns the ways the query could appear in stored JSON: as typed, string-escaped (`C:\\temp` for `C:\temp`), without
+ * the whitespace of pretty-printing, and as a quoted field if it looks like `name: value`.
  */
 function waysToWrite(text: string): readonly string[] {
   const escaped = JSON.stringify(text).slice(1, -1);

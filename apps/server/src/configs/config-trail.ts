@@ -2,10 +2,10 @@ import type { ConfigTrail } from '../audit/config-trail';
 import { projects } from '../projects/projects.table';
 import { configs, configTombstones } from './configs.table';
 
-/** Versions after these are in an index of their own, in the order of the log. */
+/** Versions above this number are covered by a partial index that is sorted by log index. */
 const firstVersions = 1_000;
 
-/** In the order of versions, which is that of indexes too: only the version is in the primary key. */
+/** Sorts by version because it is in the primary key. The order is the same as by log index. */
 const newestChanges = `SELECT mod_index FROM config_revisions
   WHERE project_id = $1 AND key = $2 AND mod_index > $3 AND mod_index < $4 ORDER BY version DESC LIMIT $5`;
 const firstChanges = `SELECT mod_index FROM config_revisions
@@ -15,7 +15,7 @@ type Row = Readonly<Record<'mod_index', string>>;
 
 const indexesIn = (rows: readonly Row[]): readonly number[] => rows.map(({ mod_index: index }) => Number(index));
 
-/** Every change of a config has made a revision, whichever command it came with. */
+/** Finds a config's audit records through its revisions: every change creates one, regardless of the command. */
 export const configTrail: ConfigTrail = {
   mayHaveRecords: (state, { projectId, key }) =>
     state.of(projects).get(projectId) === undefined ||

@@ -6,9 +6,8 @@ import { ConsensusService } from '../consensus/consensus.service';
 import { History } from '../consensus/history';
 import { configs } from './configs.table';
 
-/** One version of a config. */
 export interface ConfigVersion {
-  /** Canonical text; null for a deletion. */
+  /** Canonical JSON, or null for a deletion. */
   readonly content: string | null;
   readonly schemaId: string;
 }
@@ -16,7 +15,7 @@ export interface ConfigVersion {
 interface Place {
   readonly projectId: string;
   readonly key: string;
-  /** Null where there is none. */
+  /** Null if the config did not exist. */
   readonly version: number | null;
 }
 
@@ -28,7 +27,7 @@ const nameOf = ({ projectId, key, version }: Place): string => `${version} ${key
 const revisions = `SELECT project_id AS "projectId", key, version, content, schema_id AS "schemaId" FROM config_revisions
   JOIN unnest($1::text[], $2::text[], $3::integer[]) AS wanted(project_id, key, version) USING (project_id, key, version)`;
 
-/** Reads versions of configs: the current ones from memory, older ones from PostgreSQL. */
+/** Reads config versions: current ones from memory, and older ones from PostgreSQL. */
 @Injectable()
 export class ConfigVersions {
   constructor(
@@ -67,5 +66,5 @@ export class ConfigVersions {
 }
 
 function missing({ key, version }: Place): never {
-  throw new Error(`the history has no version ${version} of ${key}`);
+  throw new Error(`version ${version} of ${key} is missing from the history`);
 }

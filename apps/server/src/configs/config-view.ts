@@ -4,7 +4,7 @@ import { actorName } from '../roles/actor-name.rules';
 import { schemaName } from '../schemas/named-schema';
 import type { ConfigSummary } from './config.rules';
 
-/** Current names. Renaming a schema or a user changes them, but not the config's ETag. */
+/** Looked up at read time. Renaming a schema or user changes these names, but not the config's ETag. */
 export interface ConfigNames {
   readonly schemaName: string | null;
   readonly createdByName: string | null;
@@ -13,7 +13,7 @@ export interface ConfigNames {
 
 export type ConfigView = ConfigSummary & ConfigNames;
 
-/** A config as one user sees it, with the names of its schema and of those who changed it. */
+/** Adds the names of the config's schema and authors, as visible to the caller. */
 export function viewOfConfig<Config extends ConfigSummary>(
   state: StateView,
   reader: Caller,

@@ -9,7 +9,10 @@ export const configRolledBack = defineEvent('config.rolled-back')<{
   readonly config: ConfigEntity;
   readonly targetVersion: number;
 }>();
-/** `config` is the last value; `version` is that of the deletion. Deleting a project emits only `project.deleted`. */
+/**
+ * `config` is the last state before the deletion, and `version` is the version of the deletion. Deleting a project
+ * emits only `project.deleted`.
+ */
 export const configDeleted = defineEvent('config.deleted')<{
   readonly config: ConfigEntity;
   readonly version: number;
@@ -21,7 +24,7 @@ export type ConfigEvent =
   | ReturnType<typeof configRolledBack>
   | ReturnType<typeof configDeleted>;
 
-/** All changes of a changeset in one project, as the events above. Together, so that no listener sees only a part. */
+/** Bundles the events of one changeset in one project, so that listeners never see a partial changeset. */
 export const configsChanged = defineEvent('configs.changed')<{
   readonly projectId: string;
   readonly changes: readonly ConfigEvent[];
@@ -30,19 +33,19 @@ export const configsChanged = defineEvent('configs.changed')<{
 export interface ConfigChange {
   readonly key: string;
   readonly version: number;
-  /** The canonical text; null when it was deleted. */
+  /** Canonical JSON, or null if the config was deleted. */
   readonly content: string | null;
-  /** Only of a config that refers to secrets, to fill in their values for services. */
+  /** Set if the config references secrets, so that they can be resolved for services. */
   readonly referring?: ConfigEntity;
 }
 
-/** All changes by one log entry in one project. */
+/** All changes that one log entry made in one project. */
 export interface ChangesOfIndex {
   readonly index: number;
   readonly changes: readonly ConfigChange[];
 }
 
-/** Calls the listener for every change of configs by any command, once per log entry and project. */
+/** Calls the listener once per log entry and project, for config changes made by any command. */
 export function onConfigChanges(
   events: DomainEvents,
   listener: (projectId: string, changed: ChangesOfIndex) => void,

@@ -18,16 +18,16 @@ import type { ConfigRevisionEntity } from './config-revision.entity';
 import type { ConfigEntity } from './config.entity';
 import { configRevisions, configs, configTombstones } from './configs.table';
 
-/** A config without its content, which the result of a command must not contain. */
+/** A config without its content, which command results must not include. */
 export type ConfigSummary = Omit<ConfigEntity, 'content' | 'secrets' | 'sameSince'>;
 
-/** A content that a service has validated, and the schema versions that it used. */
+/** Content that was validated before proposing, with the schema versions used. */
 export interface CheckedContent extends MayHaveNote, MayHaveBase, MayBeUrgent {
   readonly content: string;
   readonly schemaId: string;
-  /** The schema and all that it refers to, in the versions that the content was checked with. */
+  /** The versions of the schema, and of all schemas it references, that were used for validation. */
   readonly closure: readonly SchemaVersionRef[];
-  /** The secrets that it refers to, with the versions whose values were checked; see `requireCurrentSecrets`. */
+  /** The referenced secrets and the versions used for validation. See `requireCurrentSecrets`. */
   readonly secrets?: string;
 }
 
@@ -37,18 +37,20 @@ export function requireConfig(state: StateView, projectId: string, key: string):
   return state.of(configs).get(projectId, key) ?? reject('config-not-found');
 }
 
-/** The log index of the last change of a config, also of a deleted one. */
+/** Returns the log index of a config's latest change, even if the config was deleted. */
 export function lastChangeOf(state: StateView, projectId: string, key: string): number {
   const row = state.of(configs).get(projectId, key) ?? state.of(configTombstones).get(projectId, key);
   return row?.modIndex ?? reject('config-not-found');
 }
 
-/** A deleted key continues from the version of its deletion. */
+/** A recreated key continues from the version of its deletion. */
 export function firstVersionOf(state: StateView, projectId: string, key: string): number {
   return (state.of(configTombstones).get(projectId, key)?.lastVersion ?? 0) + 1;
 }
 
-/** Rejects if a schema or a secret that the content was checked with has changed. Returns what its row says of them. */
+/**
+ * Rejects if a schema or secret has changed since validation. Otherwise returns the config's schema and secret columns.
+ */
 export function requireStillChecked(
   state: StateView,
   projectId: string,
@@ -62,7 +64,8 @@ export function requireStillChecked(
 }
 
 /**
- * Whether somebody who knows this version knows the present content: since then only secrets that it refers to got new values.
+ * Returns whether the config still has the content of version `known`, meaning that any later versions are only secret
+ * rotations.
  */
 export const isStillVersion = (
   { version, sameSince }: Pick<ConfigEntity, 'version' | 'sameSince'>,
@@ -72,7 +75,7 @@ export const isStillVersion = (
 export const requireKnownVersion = (config: ConfigEntity, precondition: Precondition): void =>
   checkPrecondition(config, precondition, (known) => isStillVersion(config, known));
 
-/** The next version of an existing config with a content that was checked. */
+/** Stores validated content as the next version of an existing config. */
 export function putNextVersion(
   state: WritableState,
   config: ConfigEntity,
@@ -87,8 +90,8 @@ export function putNextVersion(
 }
 
 /**
- * Every change of a config, a deletion too, is one revision with the next version. So this is where a protected project
- * refuses what was not agreed. `before`: the config that the change replaces.
+ * Appends the revision for a config change, including a deletion. Every change passes through here, so this is also
+ * where project protection is enforced. `before` is the config being replaced.
  */
 export function appendRevision(
   state: WritableState,
@@ -120,11 +123,11 @@ export function appendRevision(
   });
 }
 
-/** Marks in the audit trail what was changed without approval. */
+/** Marks an emergency change in its audit summary. */
 export const withUrgency = (summary: string, { emergency }: MayBeUrgent): string =>
   emergency ? `${summary} in an emergency (${emergency.reason})` : summary;
 
-/** Without what only the nodes need. */
+/** Removes the internal columns. */
 export function shownRow({
   secrets: _secrets,
   sameSince: _since,

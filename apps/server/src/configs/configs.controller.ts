@@ -42,7 +42,9 @@ export class ConfigsController {
     operationId: 'listConfigs',
     summary: 'List the configs of a project',
     description:
-      'In the order of the keys, without content unless `include=content`. `q` looks for a text in keys and in the canonical text of the contents; a search over many configs sees each as it is when its turn comes. With `deleted=true` instead those that were deleted. Members of the project.',
+      'Returns configs sorted by key. Content is included only with `include=content`. `q` searches keys and the ' +
+      'canonical JSON of contents; a long search is not a snapshot and sees each config as it is when reached. ' +
+      'Use `deleted=true` to list deleted configs instead. Requires the `viewer` role.',
   })
   @Reads(PageOf(ConfigItemDto), { list: true, problems: ['project-not-found'] })
   list(@Param('projectId') projectId: string, @Query() query: ListConfigsQuery, @Ctx() context: RequestContext) {
@@ -60,7 +62,8 @@ export class ConfigsController {
     operationId: 'createConfig',
     summary: 'Create a config',
     description:
-      'The content is checked against the schema. A key that was deleted goes on with the next version. Project administrators.',
+      'The content is validated against the schema. A recreated key continues its version numbering. Requires ' +
+      'the `admin` role.',
   })
   @Writes(ConfigDto, {
     status: 201,
@@ -87,7 +90,7 @@ export class ConfigsController {
   @ApiOperation({
     operationId: 'getConfig',
     summary: 'Get a config',
-    description: 'As it is, or with `at` as it was. Members of the project.',
+    description: 'Returns the current config or, with `at`, its state at a point in time. Requires the `viewer` role.',
   })
   @Reads(ConfigDto, { list: true, tagged: true, problems: ['project-not-found', 'config-not-found'] })
   get(
@@ -105,9 +108,10 @@ export class ConfigsController {
   @Tagged()
   @ApiOperation({
     operationId: 'updateConfig',
-    summary: 'Change a config',
+    summary: 'Update a config',
     description:
-      'Takes the next version. Needs `expectedVersion` or If-Match, so that no change of somebody else is lost. Editors of the project; another `schemaId` needs a project administrator.',
+      'Creates a new version. `expectedVersion` or If-Match is required to prevent lost updates. Requires the ' +
+      '`editor` role, or `admin` to change `schemaId`.',
   })
   @Writes(ConfigDto, {
     problems: [
@@ -140,9 +144,10 @@ export class ConfigsController {
   @Requires(projectRole('viewer'))
   @ApiOperation({
     operationId: 'validateConfig',
-    summary: 'Check a content before applying it',
+    summary: 'Validate config content',
     description:
-      "Against the config's schema as it is now, where any text is right in the place of a secret. Writes nothing. Members of the project.",
+      "Validates content against the config's current schema without storing it. Secret references are accepted " +
+      'wherever a string is allowed. Requires the `viewer` role.',
   })
   @Reads(VerdictDto, {
     problems: [...bodyProblems, 'cluster-upgrading', 'project-not-found', 'config-not-found', 'validation-cut-off'],

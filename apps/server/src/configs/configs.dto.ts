@@ -15,28 +15,28 @@ import { exampleContent, exampleSchemaId } from '../schemas/schemas.dto';
 import { keyPattern } from './config.rules';
 
 export const configContent = {
-  description: 'Any JSON value, kept and answered as its canonical text.',
+  description: 'Any JSON value. Stored and returned in canonical form.',
   example: exampleContent,
 };
 export const key = { pattern: keyPattern.source, maxLength: 255, example: 'database.primary' };
 export const version = { type: 'integer', minimum: 1, example: 3 } as const;
 
 export const baseVersion =
-  "Only in an environment: the version of the parent's config that this one came from with a promotion.";
+  "Environments only. The version of the base project's config that this config was last promoted from.";
 
 export class CreateConfigDto {
   @ApiProperty({
     ...key,
-    description: 'Letters, digits, dots, dashes and underscores; names one config of the project.',
+    description:
+      'The key of the config, unique within the project. May contain letters, digits, dots, dashes and underscores.',
   })
   @IsString()
   @Matches(keyPattern, {
-    message:
-      'must be 1 to 255 of the letters a to z and A to Z, digits, dots, dashes and underscores, and begin with a letter or digit',
+    message: 'must be 1 to 255 ASCII letters, digits, dots, dashes or underscores, and start with a letter or digit',
   })
   readonly key: string;
 
-  @ApiProperty({ example: exampleSchemaId, description: 'The schema that the content is checked against.' })
+  @ApiProperty({ example: exampleSchemaId, description: 'The ID of the schema to validate the content against.' })
   @IsString()
   @Length(1, 200)
   readonly schemaId: string;
@@ -57,7 +57,7 @@ export class UpdateConfigDto {
 
   @ApiPropertyOptional({
     example: exampleSchemaId,
-    description: 'Another schema from here on; project administrators only.',
+    description: 'Switches the config to another schema. Requires the `admin` role.',
   })
   @ValidateIf((_dto, value) => value !== undefined)
   @IsString()
@@ -79,13 +79,16 @@ export class FindConfigsQuery extends PageQuery {
     minLength: 1,
     maxLength: 200,
     example: 'db.internal',
-    description: 'A text in the key or in the canonical text of the content, upper or lower case.',
+    description: 'The text to find in the key or the canonical JSON of the content. Case-insensitive.',
   })
   @IsString()
   @Length(1, 200)
   readonly q: string;
 
-  @ApiPropertyOptional({ enum: ['key'], description: 'Looks only there. Without this into contents too.' })
+  @ApiPropertyOptional({
+    enum: ['key'],
+    description: 'Restricts the search to keys. By default, contents are searched too.',
+  })
   @IsOptional()
   @IsIn(['key'])
   readonly in?: 'key';
@@ -93,7 +96,8 @@ export class FindConfigsQuery extends PageQuery {
   @ApiPropertyOptional({
     enum: ['words'],
     description:
-      'Finds every word of `q`, in any order: in the key, in the content, or in the names of the project and environment. Production comes first, and `matches` shows what was found.',
+      'Matches all words of `q` in any order, across the key, the content, and the project and environment ' +
+      'names. Production environments are listed first, and `matches` contains the matching values.',
   })
   @IsOptional()
   @IsIn(['words'])
@@ -103,7 +107,7 @@ export class FindConfigsQuery extends PageQuery {
 const at = { format: 'date-time', example: '2026-01-31T12:00:00Z' };
 
 export class ConfigQuery extends ReadQuery {
-  @ApiPropertyOptional({ ...at, description: 'The config as it was at this time (RFC 3339).' })
+  @ApiPropertyOptional({ ...at, description: 'Returns the config as it was at this time (RFC 3339).' })
   @IsOptional()
   @IsMoment()
   readonly at?: string;
@@ -113,13 +117,17 @@ export class ListConfigsQuery extends PageQuery {
   @ApiPropertyOptional({
     ...at,
     description:
-      'The configs as they were at this time (RFC 3339), under the names that schemas have now. Not with `q`.',
+      'Returns the configs as they were at this time (RFC 3339), with current schema names. Cannot be combined with `q`.',
   })
   @IsOptional()
   @IsMoment()
   readonly at?: string;
 
-  @ApiPropertyOptional({ maxLength: 255, example: 'database.', description: 'Only keys that begin with this.' })
+  @ApiPropertyOptional({
+    maxLength: 255,
+    example: 'database.',
+    description: 'Only return keys that start with this prefix.',
+  })
   @IsOptional()
   @IsString()
   @MaxLength(255)
@@ -128,20 +136,21 @@ export class ListConfigsQuery extends PageQuery {
   @ApiPropertyOptional({
     maxLength: 200,
     example: 'db.internal',
-    description: 'Only configs with this text in the key or in the canonical text of the content, upper or lower case.',
+    description: 'Only return configs whose key or canonical JSON content contains this text. Case-insensitive.',
   })
   @IsOptional()
   @IsString()
   @MaxLength(200)
   readonly q?: string;
 
-  @ApiPropertyOptional({ enum: ['content'], description: 'With this the items have their content.' })
+  @ApiPropertyOptional({ enum: ['content'], description: 'Includes the content of each config.' })
   @IsOptional()
   @IsIn(['content'])
   readonly include?: 'content';
 
   @TakesDeleted(
-    'List the deleted configs as they were last, the newest deletion first, and no others. To bring one back, create it again with the content of its last revision.',
+    'Lists only deleted configs, in their last state, most recently deleted first. To restore one, create it ' +
+      'again with the content of its last revision.',
   )
   readonly deleted?: boolean;
 }
@@ -162,13 +171,13 @@ class ConfigMetadataDto extends StampedDto {
   @ApiProperty({
     ...version,
     example: 1,
-    description: 'The version of the schema that the content was last checked against on a write.',
+    description: 'The schema version that the content was validated against when it was last written.',
   })
   readonly schemaVersion: number;
 
   @ApiProperty({
     ...version,
-    description: 'Every change takes the next one; a deleted key that is created again goes on.',
+    description: 'Incremented on every change. A recreated key continues its numbering.',
   })
   readonly version: number;
 
@@ -183,17 +192,20 @@ export class ConfigDto extends ConfigMetadataDto {
   @AnyJson(configContent)
   readonly content: JsonValue;
 
-  @ApiPropertyOptional({ ...version, description: `${baseVersion} Shown when the config is read.` })
+  @ApiPropertyOptional({ ...version, description: `${baseVersion} Returned only by read requests.` })
   readonly baseVersion?: number;
 
   @ApiPropertyOptional({
     format: 'date-time',
     example: '2026-01-31T12:00:00.000Z',
-    description: 'When a value that was changed for a limited time is taken back. Shown when the config is read.',
+    description: 'The expiry time, if the current value is a temporary change. Returned only by read requests.',
   })
   readonly until?: string;
 
-  @ApiPropertyOptional({ example: '3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2', description: 'The request that says so.' })
+  @ApiPropertyOptional({
+    example: '3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2',
+    description: 'The ID of the change request that made the temporary change.',
+  })
   readonly untilBy?: string;
 }
 
@@ -201,12 +213,22 @@ export class ConfigItemDto extends ConfigMetadataDto {
   @AnyJson({ ...configContent, required: false })
   readonly content?: JsonValue;
 
-  @ApiPropertyOptional({ format: 'date-time', description: 'Only with `deleted=true`.' })
+  @ApiPropertyOptional({
+    format: 'date-time',
+    description: 'The time of the deletion. Present only with `deleted=true`.',
+  })
   readonly deletedAt?: string;
 
-  @ApiPropertyOptional({ type: String, nullable: true, description: 'Only with `deleted=true`: a user id.' })
+  @ApiPropertyOptional({
+    type: String,
+    nullable: true,
+    description: 'The ID of the user who deleted the config. Present only with `deleted=true`.',
+  })
   readonly deletedBy?: string | null;
 
-  @ApiPropertyOptional({ ...nameProperty, description: 'Only with `deleted=true`: who that is.' })
+  @ApiPropertyOptional({
+    ...nameProperty,
+    description: 'The name of the user who deleted the config. Present only with `deleted=true`.',
+  })
   readonly deletedByName?: string | null;
 }

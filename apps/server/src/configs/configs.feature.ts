@@ -32,8 +32,8 @@ export const configsFeature: Feature = {
   references: [configOfProject, configOfSchema, tombstoneOfProject, baseOfProject],
   subjects: { config: (_state, key) => key, secret: (_state, name) => name },
   tags: {
-    Configs: 'The configs themselves: validated, versioned, comparable, reversible.',
-    Secrets: 'Texts that configs refer to, and that only services get.',
+    Configs: 'Create, validate, compare and roll back versioned configs.',
+    Secrets: 'Encrypted values that configs reference and only services can read.',
   },
   module: async () => (await import('./configs.module.js')).ConfigsModule,
 };

@@ -19,8 +19,8 @@ const keys = async (query: string): Promise<string[]> => {
   return (body.items as { key: string }[]).map(({ key }) => key);
 };
 
-describe('the list of configs', () => {
-  it('finds text in keys and contents, and takes the characters of LIKE literally', async () => {
+describe('listing configs', () => {
+  it('searches keys and contents, treating LIKE wildcards literally', async () => {
     await add('find.alpha', { text: '100% of it_all', path: 'C:\\temp' });
     await add('find.beta', { text: '100 of itxall' });
     await add('find.gamma-ALPHA', { nested: ['Alpha Centauri'] });
@@ -36,7 +36,7 @@ describe('the list of configs', () => {
     expect(await keys('q=Ce')).toEqual(['find.gamma-ALPHA']);
   });
 
-  it('shows what was written a moment ago, and no longer what was changed', async () => {
+  it('reflects creates, updates and deletes immediately', async () => {
     const { version } = await add('fresh', 'needle in a haystack');
     expect(await keys('q=needle')).toEqual(['fresh']);
     await world.asAdmin('put', at('/fresh')).send({ content: 'nothing', expectedVersion: version }).expect(200);
@@ -45,25 +45,20 @@ describe('the list of configs', () => {
     expect(await keys('q=nothing')).toEqual([]);
   });
 
-  it.each(['prefix=page.', 'prefix=page.&q=same', 'prefix=page.&q=ag'])(
-    'is walked through in pages: %s',
-    async (query) => {
-      if ((await keys('prefix=page.')).length === 0)
-        for (const each of ['a', 'B', 'c', 'D', 'e']) await add(`page.${each}`, 'the same');
-      const seen: string[] = [];
-      let cursor: string | null = '';
-      while (cursor !== null) {
-        const { body } = await world
-          .asAdmin('get', at(`?${query}&limit=2${cursor && `&cursor=${cursor}`}`))
-          .expect(200);
-        seen.push(...(body.items as { key: string }[]).map(({ key }) => key));
-        cursor = body.nextCursor as string | null;
-      }
-      expect(seen).toEqual(['page.B', 'page.D', 'page.a', 'page.c', 'page.e']);
-    },
-  );
+  it.each(['prefix=page.', 'prefix=page.&q=same', 'prefix=page.&q=ag'])('paginates with %s', async (query) => {
+    if ((await keys('prefix=page.')).length === 0)
+      for (const each of ['a', 'B', 'c', 'D', 'e']) await add(`page.${each}`, 'the same');
+    const seen: string[] = [];
+    let cursor: string | null = '';
+    while (cursor !== null) {
+      const { body } = await world.asAdmin('get', at(`?${query}&limit=2${cursor && `&cursor=${cursor}`}`)).expect(200);
+      seen.push(...(body.items as { key: string }[]).map(({ key }) => key));
+      cursor = body.nextCursor as string | null;
+    }
+    expect(seen).toEqual(['page.B', 'page.D', 'page.a', 'page.c', 'page.e']);
+  });
 
-  it('has contents when asked, and stops before the answer grows too large', async () => {
+  it('includes contents on request and ends the page at the response size limit', async () => {
     for (const each of ['a', 'b', 'c']) await add(`large.${each}`, each.repeat(30_000));
     const first = await world.asAdmin('get', at('?prefix=large.&include=content')).expect(200);
     expect((first.body.items as { content: string }[]).map(({ content }) => content[0])).toEqual(['a', 'b']);
@@ -74,15 +69,15 @@ describe('the list of configs', () => {
     expect((await world.asAdmin('get', at('?prefix=large.'))).body.items[0]).not.toHaveProperty('content');
   });
 
-  it('refuses a cursor that it did not give', async () => {
+  it('rejects a malformed cursor', async () => {
     const wrong = Buffer.from(JSON.stringify(['\u0000'])).toString('base64url');
     const { body } = await world.asAdmin('get', at(`?q=alpha&cursor=${wrong}`)).expect(400);
     expect(body).toMatchObject({ code: 'validation-failed', errors: [{ parameter: 'cursor' }] });
   });
 });
 
-describe('the history of a config', () => {
-  it('lists, shows and compares versions, newest first, also after deletion', async () => {
+describe('config history', () => {
+  it('lists, gets and diffs versions, even after deletion', async () => {
     await add('story', { port: 1 });
     await world
       .asAdmin('put', at('/story'))
@@ -133,7 +128,7 @@ describe('the history of a config', () => {
     expect(refused.body).toMatchObject({ code: 'revision-not-found' });
   });
 
-  it('stops a page before the answer grows too large', async () => {
+  it('ends a page at the response size limit', async () => {
     await add('long', 'a'.repeat(30_000));
     for (const expectedVersion of [1, 2])
       await world
@@ -146,7 +141,7 @@ describe('the history of a config', () => {
     expect(rest.body).toMatchObject({ items: [{ version: 1 }], nextCursor: null });
   });
 
-  it('is listed without contents, of which none is read then, and all that are asked for in one page', async () => {
+  it('does not read contents with content=false, so the page is not cut short', async () => {
     const content = { description: 'c'.repeat(30_000) };
     const schema = await world.aSchema(content);
     await add('listed', content);
@@ -171,14 +166,14 @@ describe('the history of a config', () => {
       }
       const asked = queries.mock.calls.map(([query]) => query).filter((query) => query.includes(' DESC'));
       const readingContents = asked.filter((query) => query.includes('"content"'));
-      // Those with contents: their sizes first, then the rows.
+      // Each of the two listings with contents makes two queries: one for sizes and one for rows.
       expect([asked.length, readingContents.length]).toEqual([10, 4]);
     } finally {
       queries.mockRestore();
     }
   });
 
-  it('tells what each version has changed, if that is asked for', async () => {
+  it('includes the changes of each version with changes=true', async () => {
     const [first, second] = [
       { hosts: ['a'], port: 1 },
       { hosts: ['a', 'b'], port: 2 },
@@ -215,7 +210,7 @@ describe('the history of a config', () => {
     for (const item of body.items) expect(item).not.toHaveProperty('changes');
   });
 
-  it('gives a rollback to an old content only if the schema of now allows it', async () => {
+  it('rejects a rollback to content that violates the current schema', async () => {
     const schema = await world.aSchema({ type: 'object' });
     await world.aConfig(project, schema, 'strict', { a: 1 });
     await world
@@ -242,7 +237,7 @@ describe('the history of a config', () => {
 });
 
 describe('preconditions', () => {
-  it('may stand in the body, in the query and in If-Match, and must all hold', async () => {
+  it('are accepted in the body, the query and If-Match, and must all match', async () => {
     const { modIndex } = await add('guarded');
     const put = (body: object, query = '') =>
       world.asAdmin('put', at(`/guarded${query}`)).send({ content: 2, ...body });

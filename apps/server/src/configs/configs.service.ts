@@ -31,7 +31,7 @@ import { viewOfConfig } from './config-view';
 import type { CreateConfigDto, UpdateConfigDto } from './configs.dto';
 import { configs } from './configs.table';
 
-/** A config as the API shows it. */
+/** A config as returned by the API. */
 export type ConfigAnswer = ConfigView & {
   readonly content: JsonValue | JsonText;
   readonly baseVersion?: number;
@@ -65,7 +65,7 @@ export class ConfigsService {
       ...this.#emergencyOf(projectId, dto, context),
     });
     const { result } = await proposeChecked(this.consensus, commandFor(createConfig, dto), prepare, context);
-    // A repeated request has the same body, so its content is the one that was stored.
+    // A retried request has the same body, so `dto.content` is also the stored content.
     return { ...this.#viewOf(result, context), content: dto.content };
   }
 
@@ -131,9 +131,9 @@ export class ConfigsService {
     return this.changes.verdict({ projectId, key }, content);
   }
 
-  /** The command `config.rollback` cannot change the schema, so this is an update that names its `targetVersion`. */
+  /** `config.rollback` cannot change the schema, so this proposes an update that records `targetVersion`. */
   #rollbackWithSchema(dto: RollbackDto, prepare: () => Promise<RollbackConfig>, context: RequestContext) {
-    // Builds that do not know this version of the command would drop `targetVersion`.
+    // Nodes that do not support this command version would drop `targetVersion`.
     this.consensus.requireUnderstood(withNote(updateConfig));
     const prepareUpdate = async () => ({ ...(await prepare()), namesSchema: true });
     return proposeChecked(this.consensus, commandFor(updateConfig, dto), prepareUpdate, context);
@@ -158,7 +158,7 @@ export class ConfigsService {
     return config && etagOf(config.modIndex);
   }
 
-  /** The content of a version that was just written. It may have been replaced already. */
+  /** Returns the content of a version that was just written, from the history if it has already been replaced. */
   async #contentOf({ projectId, key, version }: ConfigSummary, context: RequestContext): Promise<JsonText> {
     const current = this.consensus.state.of(configs).get(projectId, key);
     const text =

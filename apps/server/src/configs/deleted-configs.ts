@@ -15,7 +15,7 @@ import type { ConfigSummary } from './config.rules';
 import type { ListConfigsQuery } from './configs.dto';
 import { configTombstones } from './configs.table';
 
-/** As it was in its last version. */
+/** A deleted config in its last state. */
 type DeletedConfig = ConfigView & {
   readonly deletedAt: string;
   readonly deletedBy: string | null;
@@ -30,7 +30,7 @@ interface Row extends Omit<ConfigSummary, 'projectId' | 'modIndex' | 'createdAt'
   readonly deletedBy: string | null;
 }
 
-/** `version`: that of the deletion. The one before it is the last with a content. */
+/** `deleted.version` is the version of the deletion. The version before it is the last one with content. */
 const lastVersions = `
   SELECT deleted.key, last.*, creation.*, deletion.* FROM unnest($2::text[], $3::integer[]) AS deleted(key, version),
   LATERAL (
@@ -50,7 +50,7 @@ const lastVersions = `
 
 const isoOf = (time: Date | string): string => new Date(time).toISOString();
 
-/** Lists what was deleted, the newest first, so that somebody finds what they have deleted by mistake. */
+/** Lists deleted configs, newest first, so that an accidental deletion is easy to find. */
 @Injectable()
 export class DeletedConfigs {
   constructor(
@@ -97,7 +97,7 @@ export class DeletedConfigs {
 
 type Position = Pick<ConfigTombstoneEntity, 'modIndex' | 'key'>;
 
-/** What was deleted together is in the order of the keys. */
+/** Newest first. Configs deleted by the same log entry are sorted by key. */
 const byTime = (one: Position, other: Position): number =>
   other.modIndex - one.modIndex || (one.key < other.key ? -1 : one.key > other.key ? 1 : 0);
 
@@ -108,7 +108,7 @@ function positionIn(cursor: string): Position {
 }
 
 function refuseOthers(query: ListConfigsQuery): void {
-  const message = 'goes without deleted: a revision has the content of a deleted config';
+  const message = 'cannot be combined with deleted; get a revision to read the content of a deleted config';
   const errors = (['q', 'at', 'include'] as const).flatMap((parameter) =>
     query[parameter] ? [{ parameter, message }] : [],
   );

@@ -14,7 +14,7 @@ import { updateSchema } from './commands/update-schema.command';
 
 type Machine = ReturnType<typeof aConfigMachine>;
 
-/** `lamp` refers to `bulb`. */
+/** Creates the schemas `bulb` and `lamp`, where `lamp` references `bulb`. */
 function aMachineWithSchemas(): Machine {
   const machine = aConfigMachine();
   addSchema(machine, 'bulb');
@@ -24,14 +24,14 @@ function aMachineWithSchemas(): Machine {
 
 const gone = (schemaId: string) => ({ schemaId, ...noPrecondition });
 const uriOf = (schemaId: string): string => `https://example.com/${schemaId}`;
-/** As the service inspects it now. */
+/** Builds the restore payload that the service would build from the current state. */
 const back = ({ state }: Machine, schemaId: string, references: readonly string[] = []): RestoreSchema => ({
   ...{ schemaId, version: state.withDeleted(schemas).get(schemaId)?.version ?? 1, schemaUri: uriOf(schemaId) },
   ...{ references, closure: references.flatMap((id) => closureOf(state, id).map(versionOf)) },
 });
 
 describe('a deleted schema', () => {
-  it('is gone at once, and comes back at its version with what it refers to', () => {
+  it('is hidden immediately and restored with its version and references', () => {
     const machine = aMachineWithSchemas();
     const change = {
       content: '{"a":1}',
@@ -54,7 +54,7 @@ describe('a deleted schema', () => {
     expect([...state.of(deletions).all()]).toEqual([]);
   });
 
-  it('leaves its name and $id to others, and then says how it can come back', () => {
+  it('releases its name and $id, and reports a conflict on restore if they were reused', () => {
     const machine = aMachineWithSchemas();
     machine.run(deleteSchema, gone('lamp'), root);
     addSchema(machine, 'other');
@@ -77,7 +77,7 @@ describe('a deleted schema', () => {
     expect(machine.refused(restoreSchema, back(machine, 'lamp'), root)).toBe('schema-not-found');
   });
 
-  it('never takes a name that somebody can choose', () => {
+  it('gets a placeholder name that is too long for any user to choose', () => {
     const machine = aMachineWithSchemas();
     machine.run(deleteSchema, gone('lamp'), root);
     const [name] = Array.from(machine.state.withDeleted(schemas).all(), (row) => row.name).filter(
@@ -86,7 +86,7 @@ describe('a deleted schema', () => {
     expect(name?.length).toBeGreaterThan(200);
   });
 
-  it('comes back only after what it refers to, as that was inspected', () => {
+  it('can be restored only after the schemas it references, at the validated versions', () => {
     const machine = aMachineWithSchemas();
     expect(machine.refused(deleteSchema, gone('bulb'), root)).toBe('schema-in-use');
     const early = () => back(machine, 'lamp', ['bulb']);
@@ -102,7 +102,7 @@ describe('a deleted schema', () => {
     expect(machine.refused(deleteSchema, gone('bulb'), root)).toBe('schema-in-use');
   });
 
-  it('is removed after a day, after those that referred to it', () => {
+  it('is purged after a day, but not before the schemas that reference it', () => {
     const machine = aMachineWithSchemas();
     machine.run(deleteSchema, gone('lamp'), root);
     machine.run(deleteSchema, gone('bulb'), root);
@@ -115,13 +115,13 @@ describe('a deleted schema', () => {
     expect(names.flatMap((name) => [...machine.state.table(name).rows()])).toEqual([]);
   });
 
-  it('keeps what it refers to, also from a deletion that was on its way while the cluster was upgraded', () => {
+  it('protects its references from a hard delete that was in flight during a cluster upgrade', () => {
     const machine = aMachineWithSchemas();
     machine.run(deleteSchema, gone('lamp'), root);
     expect(machine.refused(deleteSchemaAtOnce, gone('bulb'), root)).toBe('schema-in-use');
   });
 
-  it('is deleted for good as long as a member does not know how to bring it back, with a note too', () => {
+  it('is deleted permanently, with or without a note, until all nodes support restoring', () => {
     const named = (command: typeof deleteSchema) => {
       const { type, version } = proposable(command, gone('lamp'), 2);
       return [type, version];
@@ -131,7 +131,7 @@ describe('a deleted schema', () => {
   });
 });
 
-it('a schema that configs use says where these are, by name', () => {
+it('names the configs and projects that prevent deleting a schema', () => {
   const machine = aMachineWithSchemas();
   const key = { apiKeyHash: 'key', apiKeyHint: 'hint' };
   machine.run(

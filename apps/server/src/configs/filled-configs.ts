@@ -11,13 +11,13 @@ import type { ConfigEntity } from './config.entity';
 import type { Audience } from './schema-audience.rules';
 import { withoutRulesFor } from './unchanged-rules';
 
-/** A config, and its content with the values of its secrets. */
+/** A config and its content with secret references resolved. */
 export interface FilledConfig {
   readonly config: ConfigEntity;
   readonly content: string;
 }
 
-/** Configs, and the schema that they are checked against. */
+/** Configs and the schema to validate them against. */
 interface Part {
   readonly bundle: SchemaBundle;
   readonly configs: readonly FilledConfig[];
@@ -25,11 +25,11 @@ interface Part {
 
 interface ChangedSchema {
   readonly schemaId: string;
-  /** As it would be after the change. */
+  /** The schema after the proposed change. */
   readonly bundle: SchemaBundle;
 }
 
-/** Fills configs with the values of their secrets, to check them against a changed schema. */
+/** Resolves the secret references of configs, so that they can be validated against a changed schema. */
 export class FilledConfigs {
   constructor(
     private readonly consensus: ConsensusService,
@@ -37,8 +37,8 @@ export class FilledConfigs {
   ) {}
 
   /**
-   * A secret that this node has no key for is left out of the check if the change cannot concern it. Otherwise this rejects, and
-   * names the config to those who may see it.
+   * If this node cannot decrypt a secret, its field is excluded from validation, provided that the schema change cannot
+   * affect it. Otherwise this rejects, naming the config only if the caller may see it.
    */
   *partsOf(
     configs: readonly ConfigEntity[],
@@ -73,14 +73,14 @@ export class FilledConfigs {
       if (!(error instanceof Rejected)) throw error;
       const [what, why] = mayBeNamed(config)
         ? [`${config.key} in ${this.#placeOf(config)}`, error.message]
-        : ['a config that you may not see', 'This node has no key for one of its secrets.'];
-      const way = 'Add the key to SECRETS_KEYS again, or put the secret anew.';
+        : ['a config that you cannot access', 'This node has no encryption key for one of its secrets.'];
+      const way = 'Add the key back to SECRETS_KEYS, or set the secret again.';
       throw new Rejected(error.code, {
         ...error.detail,
-        detail: `Nobody can tell whether ${what} would stay valid. ${why} ${way}`,
+        detail: `Cannot determine whether ${what} would remain valid. ${why} ${way}`,
       });
     }
-    throw new Error(`${config.key} lacks no secret`);
+    throw new Error(`expected ${config.key} to have an undecryptable secret`);
   }
 
   #placeOf({ projectId }: ConfigEntity): string {

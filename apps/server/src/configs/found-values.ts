@@ -2,22 +2,22 @@ import { sliceWhole } from '@config-guardian/values';
 import { endOfToken, findValues, stringAt } from '../common/json/shortened-pointers';
 import { Slices } from '../common/slices';
 
-/** A value in which a search has found something, as people read it. */
+/** A value that matched a search, formatted for display. */
 export interface FoundValue {
-  /** JSON pointer into the content, shortened if it is long. */
+  /** A JSON Pointer into the content, truncated if it is long. */
   readonly pointer: string;
   readonly text: string;
 }
 
 const mostValues = 3;
 const longestText = 200;
-/** Shown before the word, so that people see where it stands. */
+/** Characters of context before the matching word. */
 const before = 60;
 
-/** Texts are the same if they differ only in case, or in how an accent was typed. */
+/** Normalizes text so that case and the Unicode form of accents do not matter. */
 export const withoutCase = (text: string): string => text.normalize('NFC').toLowerCase();
 
-/** The values that have these words, or whose names have them: as few as show them all. */
+/** Greedily picks a few values that together cover the search words, in either the value or its path. */
 export async function valuesWith(content: string, words: readonly string[]): Promise<readonly FoundValue[]> {
   const found: FoundValue[] = [];
   const slices = new Slices();
@@ -37,13 +37,13 @@ export async function valuesWith(content: string, words: readonly string[]): Pro
   return found;
 }
 
-/** A word in the value tells more than one in its name. */
+/** A match in the value scores higher than a match in its path. */
 function weigh({ pointer, text }: FoundValue, words: readonly string[]): number {
   const [name, value] = [withoutCase(pointer), withoutCase(text)];
   return words.reduce((sum, word) => sum + (value.includes(word) ? 3 : name.includes(word) ? 2 : 0), 0);
 }
 
-/** Everything that has no values in it, in the order of the content. */
+/** Yields scalars and empty containers in document order. */
 function* leavesOf(content: string): Generator<FoundValue> {
   const isContainer = (at: number): boolean => content[at] === '{' || content[at] === '[';
   const isLeaf = (at: number): boolean => !isContainer(at) || content[at + 1] === '}' || content[at + 1] === ']';

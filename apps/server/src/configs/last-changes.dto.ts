@@ -8,11 +8,11 @@ import { RevisionDto } from './config-revisions.dto';
 const exampleId = '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90';
 
 export class LastChangesQuery extends ReadQuery {
-  @ApiProperty({ example: exampleId, description: 'Up to 200 ids of projects and environments, with commas between.' })
-  @Matches(/^[^,]{1,200}(,[^,]{1,200}){0,199}$/, { message: 'must be 1 to 200 ids with commas between' })
+  @ApiProperty({ example: exampleId, description: 'A comma-separated list of up to 200 project and environment IDs.' })
+  @Matches(/^[^,]{1,200}(,[^,]{1,200}){0,199}$/, { message: 'must be a comma-separated list of 1 to 200 IDs' })
   readonly projectIds: string;
 
-  @TakesTrueOrFalse('false', 'true: a change in an environment counts for its project too.')
+  @TakesTrueOrFalse('false', "If true, changes in a project's environments count as changes in that project.")
   readonly environments?: TrueOrFalse;
 }
 
@@ -28,7 +28,8 @@ export class LastChangeDto extends PickType(RevisionDto, [
   @ApiPropertyOptional({
     type: String,
     example: 'production',
-    description: 'The environment in which it was, if `environments` is true. projectId is then that of its project.',
+    description:
+      'The environment where the change was made, if `environments` is true. `projectId` is then the ID of its base project.',
   })
   readonly environment?: string;
 }
@@ -36,7 +37,8 @@ export class LastChangeDto extends PickType(RevisionDto, [
 export class LastChangesDto {
   @ApiProperty({
     type: [LastChangeDto],
-    description: 'In no order. Without projects that never had a config, or in which you have no role.',
+    description:
+      'In no particular order. Omits projects that have never had a config, and those where you have no role.',
   })
   readonly items: readonly LastChangeDto[];
 }

@@ -10,8 +10,8 @@ import type { ConfigRevisionEntity } from './config-revision.entity';
 import type { LastChangeDto } from './last-changes.dto';
 
 /**
- * One step in the index of each place, however many revisions there are, and of those the newest for each project. In the
- * order of the projects: clients of earlier releases get it so.
+ * Makes one index lookup per project or environment, regardless of the number of revisions, and keeps the newest per
+ * project. Results stay in the requested order, because clients of earlier releases received them that way.
  */
 const newestOfEach = `SELECT DISTINCT ON (project) project, project_id AS "placeId", key, version, operation,
     created_at AS "createdAt", created_by AS "createdBy"
@@ -21,20 +21,20 @@ const newestOfEach = `SELECT DISTINCT ON (project) project, project_id AS "place
   ORDER BY project, mod_index DESC`;
 
 interface Newest extends Pick<ConfigRevisionEntity, 'key' | 'version' | 'operation' | 'createdBy'> {
-  /** Its number among those that were asked for. */
+  /** The project's position in the request. */
   readonly project: number;
-  /** The project itself or an environment. */
+  /** The ID of the project or one of its environments. */
   readonly placeId: string;
   readonly createdAt: Date | string;
 }
 
 export interface LastChangesWanted {
   readonly projectIds: readonly string[];
-  /** Whether a change in an environment counts for its project. */
+  /** Whether changes in a project's environments count as changes in that project. */
   readonly withEnvironments: boolean;
 }
 
-/** The last change of a config in each project. From PostgreSQL, because the last change may be a deletion. */
+/** Finds the latest config change in each project. Reads from PostgreSQL, because that change may be a deletion. */
 @Injectable()
 export class LastChanges {
   constructor(

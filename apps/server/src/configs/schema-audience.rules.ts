@@ -7,21 +7,24 @@ import type { ConfigEntity } from './config.entity';
 import { configs } from './configs.table';
 
 /**
- * What the author of a change of a schema may learn of the configs that use it. Each answer whether a config fits some rules
- * tells something of its values, so a project's administrators get answers only about configs that they may read.
+ * Controls what the author of a schema change may learn about the configs that use the schema. Every validation result
+ * leaks something about a config's values, so project admins get results only for configs that they can read.
  */
 export interface Audience {
-  /** The number of configs that are not checked, although the text of the change does not show that they stay valid. */
+  /** The number of configs that are not validated even though the change might break them. */
   readonly hidden: number;
   readonly isChecked: (config: ConfigEntity) => boolean;
-  /** Whether an error may name the config. Otherwise it is only counted. */
+  /** Whether errors may name the config. If not, it is only counted. */
   readonly mayBeNamed: (config: ConfigEntity) => boolean;
 }
 
 const all = (): boolean => true;
 export const wholeAudience: Audience = { hidden: 0, isChecked: all, mayBeNamed: all };
 
-/** The role in a project, also in one that was deleted and may come back. System administrators are admin in all. */
+/**
+ * Returns a cached lookup of the caller's role per project, including soft-deleted projects. System administrators are
+ * `admin` everywhere.
+ */
 export function roleFinder(state: StateView, caller: Caller): (projectId: string) => RoleName | null {
   if (requireActor(state, caller).isAdmin) return () => 'admin';
   const { clusterVersion } = state;
@@ -35,7 +38,10 @@ export function roleFinder(state: StateView, caller: Caller): (projectId: string
   };
 }
 
-/** `isWider` says whether the schema still accepts all that it accepted before. Then no config can break, and all may be checked. */
+/**
+ * `isWider` reports whether the new schema accepts everything the old one did. If so, no config can break and all of
+ * them may be validated.
+ */
 export function audienceOf(
   state: StateView,
   caller: Caller,
@@ -44,7 +50,7 @@ export function audienceOf(
 ): Audience {
   if (requireActor(state, caller).isAdmin) return wholeAudience;
   const roleIn = roleFinder(state, caller);
-  // Values of secrets are for services, whose API keys the administrators of the project make.
+  // Resolved secrets are visible only to project admins, who can create the API keys that read them.
   const mayRead = ({ projectId, secrets }: ConfigEntity): boolean =>
     secrets ? roleIn(projectId) === 'admin' : roleIn(projectId) !== null;
   let others = 0;

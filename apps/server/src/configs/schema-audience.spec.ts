@@ -11,7 +11,7 @@ afterAll(closeValidator);
 
 const asAdmin = () => aContext('admin', { ifMatch: '*' });
 
-/** A schema of p1, whose administrator does not see p2. Both projects have a config that uses it. */
+/** Creates a schema owned by p1 and used by a config in both p1 and p2. The admin of p1 cannot see p2. */
 async function aSharedSchema() {
   const machine = aConfigMachine();
   machine.state.clusterVersion = newestClusterVersion;
@@ -26,8 +26,8 @@ async function aSharedSchema() {
   };
 }
 
-describe('an administrator of one project who changes a schema that others use', () => {
-  it('finds out no value of theirs: what would break them is told like what would not', async () => {
+describe('a project admin who changes a schema that other projects use', () => {
+  it('gets the same response whether or not their configs would break', async () => {
     const { impact, update } = await aSharedSchema();
     const told = { breaks: [], checked: 1, hidden: 1, warnings: [] };
     expect([await impact(maximum(6)), await impact(maximum(8))]).toEqual([told, told]);
@@ -35,7 +35,7 @@ describe('an administrator of one project who changes a schema that others use',
     const reasons = refusals.map((refusal) => (refusal.status === 'rejected' ? refusal.reason : 'done'));
     const detail = {
       ...{ breaks: [], hidden: 1 },
-      detail: expect.stringContaining('1 config whose values you may not see'),
+      detail: expect.stringContaining('1 config whose values you cannot read'),
     };
     expect(reasons).toMatchObject([
       { code: 'schema-breaks-configs', detail },
@@ -43,25 +43,25 @@ describe('an administrator of one project who changes a schema that others use',
     ]);
   });
 
-  it('learns which of their own would break', async () => {
+  it('sees which configs in their own project would break', async () => {
     const { impact } = await aSharedSchema();
     expect(await impact(maximum(4))).toMatchObject({ breaks: [{ projectId: 'p1', key: 'own' }], hidden: 1 });
   });
 
-  it('may allow more', async () => {
+  it('can relax the schema', async () => {
     const { impact, update } = await aSharedSchema();
     expect(await impact(maximum(20))).toEqual({ breaks: [], checked: 2, hidden: 0, warnings: [] });
     expect(await update(maximum(20))).toMatchObject({ version: 2, projectId: 'p1' });
   });
 
-  it('leaves the rest to system administrators, who see all', async () => {
+  it('sees all broken configs if they are also a system administrator', async () => {
     const { impact } = await aSharedSchema();
     expect(await impact(maximum(6), 'root')).toMatchObject({
       ...{ breaks: [{ projectId: 'p2', key: 'hidden' }], checked: 2, hidden: 0 },
     });
   });
 
-  it('is told how many keep it from being deleted, and only the keys that they see', async () => {
+  it('sees the number of configs that block a deletion, but only the visible keys', async () => {
     const { machine, id } = await aSharedSchema();
     const refused = (actor: string) => machine.attempt(deleteSchema, { schemaId: id, ...noPrecondition }, { actor });
     const detail = 'Configs use it: own in p1, and 1 in projects that you do not see.';
@@ -70,7 +70,7 @@ describe('an administrator of one project who changes a schema that others use',
   });
 });
 
-it('a config with secrets is judged only for administrators of its project, whose services may have them', async () => {
+it('validates a config with secrets only for admins of its project', async () => {
   const { machine, id } = await aSharedSchema();
   const secret = { projectId: 'p1', name: 'db', version: 1, sealed: 'x', expectedVersion: null, checkedIndex: 1_000 };
   machine.run(putSecret, secret, root);
@@ -81,7 +81,7 @@ it('a config with secrets is judged only for administrators of its project, whos
   expect(['root', 'admin', 'editor', 'viewer'].map(hiddenFrom)).toEqual([0, 1, 2, 2]);
 });
 
-it('no schema gets a project before all members of the cluster know of that', async () => {
+it('rejects a project-owned schema until all nodes support ownership', async () => {
   const { schemas, changes } = services(aConfigMachine());
   const early = { code: 'cluster-upgrading' };
   await expect(schemas.create({ name: 's', content: true, projectId: 'p1' }, aContext())).rejects.toMatchObject(early);

@@ -6,7 +6,7 @@ import { deleteSchema } from './commands/delete-schema.command';
 import type { UpdateSchema } from './commands/update-schema.command';
 import { updateSchema } from './commands/update-schema.command';
 
-/** top refers to middle, middle to base; side is referred to by top as well. The config app uses top. */
+/** `top` references `middle` and `side`, and `middle` references `base`. Config `app` uses `top`. */
 function aMachineWithSchemas(): MachineWithLog {
   const machine = aConfigMachine();
   addSchema(machine, 'base');
@@ -30,8 +30,8 @@ const change = (machine: MachineWithLog, schemaId: string, over: Partial<UpdateS
   ...over,
 });
 
-describe('updating a schema', () => {
-  it('takes the next version, keeps it in the history and tells', () => {
+describe('updateSchema', () => {
+  it('creates a new version, stores it in the history and emits an event', () => {
     const machine = aMachineWithSchemas();
     const { outcome, changes, events } = machine.append(updateSchema, change(machine, 'base'), root);
     expect(outcome).toMatchObject({ status: 'applied', result: { version: 2, name: 'base' } });
@@ -42,7 +42,7 @@ describe('updating a schema', () => {
     expect(events).toMatchObject([{ type: 'schema.updated', payload: { schema: { version: 2 } } }]);
   });
 
-  it('changes the name and the description only when they are given', () => {
+  it('changes the name and description only if they are provided', () => {
     const machine = aMachineWithSchemas();
     expect(machine.run(updateSchema, change(machine, 'base', { description: 'd' }), root)).toMatchObject({
       name: 'base',
@@ -55,41 +55,38 @@ describe('updating a schema', () => {
   });
 
   it.each([
-    ['a taken name', { name: 'top' }, 'name-taken'],
-    ['a taken $id', { schemaUri: 'https://example.com/top' }, 'schema-id-taken'],
-    ['another $id while others refer to it', { schemaUri: 'https://example.com/other' }, 'schema-in-use'],
-    ['no $id while others refer to it', { schemaUri: null }, 'schema-in-use'],
+    ['a duplicate name', { name: 'top' }, 'name-taken'],
+    ['a duplicate $id', { schemaUri: 'https://example.com/top' }, 'schema-id-taken'],
+    ['changing the $id of a referenced schema', { schemaUri: 'https://example.com/other' }, 'schema-in-use'],
+    ['removing the $id of a referenced schema', { schemaUri: null }, 'schema-in-use'],
     ['a stale expectedVersion', { expectedVersion: 2 }, 'version-conflict'],
-    ['a reference that changed', { closure: [{ schemaId: 'alone', version: 2 }] }, 'schema-changed'],
+    ['a reference that changed after validation', { closure: [{ schemaId: 'alone', version: 2 }] }, 'schema-changed'],
     ['a missing schema', { schemaId: 'none' }, 'schema-not-found'],
-  ])('refuses %s', (_what, over, code) => {
+  ])('rejects %s', (_what, over, code) => {
     const machine = aMachineWithSchemas();
     expect(machine.refused(updateSchema, change(machine, 'base', over), root)).toBe(code);
   });
 
-  it('may change the $id while nobody refers to it', () => {
+  it('allows changing the $id of an unreferenced schema', () => {
     const machine = aMachineWithSchemas();
     machine.run(updateSchema, change(machine, 'alone', { schemaUri: null }), root);
     expect(machine.state.of(schemas).find('schemaUri', 'https://example.com/alone')).toBeUndefined();
   });
 
-  describe('is checked again', () => {
+  describe('revalidation', () => {
     it.each([
+      ['a config is created for a dependent schema', (m: MachineWithLog) => addConfig(m, 'p1', 'new', 'middle')],
       [
-        'a config of a schema that refers to it was created',
-        (m: MachineWithLog) => addConfig(m, 'p1', 'new', 'middle'),
-      ],
-      [
-        'a schema that refers to it changed',
+        'a dependent schema changes',
         (m: MachineWithLog) => m.run(updateSchema, change(m, 'middle', { references: ['base'] }), root),
       ],
-      ['a schema began to refer to it', (m: MachineWithLog) => addSchema(m, 'new', { references: ['base'] })],
-      // app could be valid by the old base or by the old side, and lose both at the same time.
+      ['a new schema references it', (m: MachineWithLog) => addSchema(m, 'new', { references: ['base'] })],
+      // `app` could be valid through either the old `base` or the old `side`, and break if both change concurrently.
       [
-        'a schema changed that takes part in the same checks',
+        'another schema used by the same configs changes',
         (m: MachineWithLog) => m.run(updateSchema, change(m, 'side'), root),
       ],
-    ])('when %s', (_what, happens) => {
+    ])('is required when %s', (_what, happens) => {
       const machine = aMachineWithSchemas();
       const stale = change(machine, 'base');
       happens(machine);
@@ -97,7 +94,7 @@ describe('updating a schema', () => {
       expect(machine.run(updateSchema, change(machine, 'base'), root)).toMatchObject({ version: 2 });
     });
 
-    it('not when something changed that it does not concern', () => {
+    it('is not required after unrelated changes', () => {
       const machine = aMachineWithSchemas();
       const prepared = change(machine, 'base');
       addConfig(machine, 'p1', 'other', 'alone');
@@ -108,25 +105,25 @@ describe('updating a schema', () => {
   });
 });
 
-describe('deleting a schema', () => {
+describe('deleteSchema', () => {
   const refusal = (machine: MachineWithLog, schemaId: string, over: object = {}) =>
     machine.attempt(deleteSchema, { schemaId, ...noPrecondition, ...over }, root);
 
-  it('is refused while configs use it, naming them', () => {
+  it('is rejected while configs use the schema, and names them', () => {
     expect(refusal(aMachineWithSchemas(), 'top')).toMatchObject({
       code: 'schema-in-use',
       detail: { detail: 'Configs use it: app in p1.' },
     });
   });
 
-  it('is refused while other schemas refer to it, naming them', () => {
+  it('is rejected while other schemas reference it, and names them', () => {
     expect(refusal(aMachineWithSchemas(), 'base')).toMatchObject({
       code: 'schema-in-use',
       detail: { detail: 'Other schemas refer to it: "middle" (middle).' },
     });
   });
 
-  it('frees name, $id and what it referred to', () => {
+  it('releases the name, $id and references', () => {
     const machine = aMachineWithSchemas();
     machine.run(deleteConfig, { projectId: 'p1', key: 'app', ...noPrecondition }, root);
     for (const schemaId of ['top', 'middle', 'base']) machine.run(deleteSchema, { schemaId, ...noPrecondition }, root);
@@ -134,7 +131,7 @@ describe('deleting a schema', () => {
     addSchema(machine, 'top');
   });
 
-  it('holds a precondition and needs a system administrator', () => {
+  it('enforces preconditions and requires a system administrator', () => {
     const machine = aMachineWithSchemas();
     expect(refusal(machine, 'alone', { expectedVersion: 2 })).toMatchObject({ code: 'version-conflict' });
     expect(refusal(machine, 'none')).toMatchObject({ code: 'schema-not-found' });

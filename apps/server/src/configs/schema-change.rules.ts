@@ -11,17 +11,16 @@ import type { ConfigEntity } from './config.entity';
 import { configs } from './configs.table';
 import { roleFinder } from './schema-audience.rules';
 
-/** The schema and all that refer to it: it takes part in validating their configs. */
+/** Returns the schema and all schemas that depend on it. A change to it affects the configs of all of them. */
 export function schemasAffectedBy(state: StateView, schemaId: string): readonly SchemaEntity[] {
   const dependents = dependentsOf(state, schemaId).filter(({ id }) => id !== schemaId);
   return [requireSchema(state, schemaId), ...dependents];
 }
 
 /**
- * A new version of a schema was checked against all configs that it concerns, as they were at `checkedIndex`. Whatever
- * else takes part in judging those must not have changed since: the configs, the schemas that refer to this one, and
- * what those refer to in turn, because two changes that are harmless each may break a config together. Configs of deleted
- * projects count too, because these may come back.
+ * Rejects if anything used to validate a new schema version has changed since `checkedIndex`: the configs, the
+ * dependent schemas, or the schemas that those reference. Two changes that are each harmless can together break a
+ * config. Configs of soft-deleted projects count too, because they can be restored.
  */
 export function requireNothingNewSince(state: StateView, schemaId: string, checkedIndex: number): void {
   const affected = schemasAffectedBy(state, schemaId);
@@ -35,14 +34,17 @@ export function requireNothingNewSince(state: StateView, schemaId: string, check
     if (ids.has(config.schemaId)) reject('schema-changed');
 }
 
-/** Rejects as the released versions of `schema.delete` do, which name projects by their ids. */
+/**
+ * Rejects if configs use the schema. Keeps the message of the released `schema.delete` versions, which lists project
+ * IDs.
+ */
 export function requireNoConfigs(state: StateView, schemaId: string): void {
   refuseUse(state, schemaId, ({ projectId, key }) => `${projectId}/${key}`);
 }
 
 /**
- * Rejects a schema that configs use, also those of deleted projects, because these may come back. Names those that the caller
- * may see, and counts the others.
+ * Rejects if configs use the schema, including configs of soft-deleted projects. Names the configs that the caller can
+ * see and counts the rest.
  */
 export function requireUnused(state: StateView, schemaId: string, caller: Caller): void {
   const roleIn = roleFinder(state, caller);

@@ -23,7 +23,7 @@ const turns = async (count: number): Promise<void> => {
   for (let turn = 0; turn < count; turn++) await setImmediate();
 };
 
-/** A node of its own: what it proposes takes that many turns to be applied, and others get in between. */
+/** Simulates a node whose proposals take `latency` event loop turns to apply, so that other writes can interleave. */
 const aNode = (machine: MachineWithLog, latency = 3) => services(machine, () => turns(latency));
 type Node = ReturnType<typeof aNode>;
 
@@ -33,10 +33,10 @@ const change = ({ changes }: Node, schemaId: string, limit: number) =>
 const write = ({ configs: service }: Node, key: string, content: number) =>
   service.update('p1', key, { content }, {}, aContext('editor', { ifMatch: '*' }));
 
-describe('a schema whose configs are written all the time', () => {
+describe('a schema whose configs are written continuously', () => {
   const count = 5_000;
 
-  it('changes after a few rounds, and no config is checked without a reason', async () => {
+  it('is updated within a few rounds, without redundant validation', async () => {
     const { machine, schemaId } = await aMachineWithSchema();
     machine.state.clusterVersion = newestClusterVersion;
     for (let place = 0; place < count; place++) addConfig(machine, 'p1', `c${place}`, schemaId, '5');
@@ -63,13 +63,13 @@ describe('a schema whose configs are written all the time', () => {
     expect(proposals.length).toBeLessThanOrEqual(4);
   });
 
-  it('says what was in the way when a member of an older release has no way to wait', async () => {
+  it('reports the contention if a node on an older release cannot pause writes', async () => {
     const { machine, schemaId } = await aMachineWithSchema();
     addConfig(machine, 'p1', 'app', schemaId, '5');
     const node = services(machine, () => write(services(machine).quiet as Node, 'app', 4));
     await expect(change(node, schemaId, 9)).rejects.toMatchObject({
       code: 'schema-changed',
-      message: expect.stringContaining('changed each time') as string,
+      message: expect.stringContaining('kept changing concurrently') as string,
     });
     expect(machine.log.some(({ data }) => data && Buffer.from(data).includes('"schema.hold"'))).toBe(false);
   });
@@ -77,7 +77,10 @@ describe('a schema whose configs are written all the time', () => {
 
 type Act = { readonly node: number; readonly after: number; readonly limit?: number; readonly content: number };
 
-/** Every config fits its schema after each entry, whoever did what at the same time, and each acknowledged write is there. */
+/**
+ * Runs the actions concurrently. Asserts that every config is valid after each log entry and that no acknowledged write
+ * is lost.
+ */
 async function race(acts: readonly Act[]): Promise<void> {
   const { machine, schemaId } = await aMachineWithSchema(maximum(5));
   machine.state.clusterVersion = newestClusterVersion;
@@ -89,7 +92,8 @@ async function race(acts: readonly Act[]): Promise<void> {
       maximum: number;
     };
     for (const { key, content } of machine.state.of(configs).all())
-      if (Number(content) > limit) broken.push(`${key} is ${content} at ${machine.index}, the maximum ${limit}`);
+      if (Number(content) > limit)
+        broken.push(`${key} is ${content} at index ${machine.index}, but the maximum is ${limit}`);
   };
   machine.events.on(configUpdated, noteBroken);
   const nodes = [aNode(machine, 1), aNode(machine, 2), aNode(machine, 5)];
@@ -109,7 +113,7 @@ async function race(acts: readonly Act[]): Promise<void> {
     expect(machine.state.of(configs).get('p1', key)?.version).toBe(1 + count);
 }
 
-it('no race of schema changes and config updates leaves a config that breaks its schema, or loses one', async () => {
+it('never leaves an invalid config or loses a write when schema changes race with config updates', async () => {
   const act = fc.record(
     {
       node: fc.nat({ max: 2 }),

@@ -31,9 +31,11 @@ export class SchemaChangesController {
   @Tagged(schemaEtag)
   @ApiOperation({
     operationId: 'updateSchema',
-    summary: 'Change a schema',
+    summary: 'Update a schema',
     description:
-      'Takes the next version. Needs `expectedVersion` or If-Match. All configs of this schema and of the schemas that refer to it, transitively, are checked first: if one would no longer be valid, nothing changes and `breaks` names it. System administrators, and administrators of its project.',
+      'Creates a new version. All configs that use this schema, directly or through references, are validated ' +
+      'first. If any would become invalid, nothing changes and `breaks` lists them. Requires `expectedVersion` ' +
+      'or If-Match. Available to system administrators and admins of the owning project.',
   })
   @Writes(WrittenSchemaDto, {
     problems: [
@@ -66,7 +68,9 @@ export class SchemaChangesController {
     operationId: 'deleteSchema',
     summary: 'Delete a schema',
     description:
-      'Refused while configs use it or other schemas refer to it. It comes back with `restore` within 24 hours. `expectedVersion` and `note` may also be in a JSON body. System administrators, and administrators of its project.',
+      'Fails while configs use the schema or other schemas reference it. A deleted schema can be restored within ' +
+      '24 hours. `expectedVersion` and `note` can also be sent in a JSON body. Available to system ' +
+      'administrators and admins of the owning project.',
   })
   @ShowsDeletion()
   @Writes(null, {
@@ -90,9 +94,11 @@ export class SchemaChangesController {
   @Tagged(schemaEtag)
   @ApiOperation({
     operationId: 'restoreSchema',
-    summary: 'Bring a deleted schema back',
+    summary: 'Restore a deleted schema',
     description:
-      'Within 24 hours, with all its versions. `GET /v1/schemas?deleted=true` lists what you can bring back. What it refers to has to be there. System administrators, and administrators of its project.',
+      'Restores a schema and all of its versions within 24 hours of deletion. The schemas that it references ' +
+      'must exist. Use `GET /v1/schemas?deleted=true` to list restorable schemas. Available to system ' +
+      'administrators and admins of the owning project.',
   })
   @TakesOptionalBody(RestoreSchemaDto)
   @Writes(SchemaDto, {
@@ -111,8 +117,10 @@ export class SchemaChangesController {
   @Requires(schemaAdmin)
   @ApiOperation({
     operationId: 'assessSchemaImpact',
-    summary: 'See what a change of a schema would break',
-    description: 'A dry run of the update: writes nothing. System administrators, and administrators of its project.',
+    summary: 'Preview the impact of a schema change',
+    description:
+      'Performs a dry run of an update and lists the configs that would become invalid. Available to system ' +
+      'administrators and admins of the owning project.',
   })
   @Reads(ImpactDto, {
     problems: [

@@ -8,12 +8,12 @@ import { TakesExpectedVersion } from '../schemas/expected-version';
 import { ContentErrorDto, ownerProperty, schemaContent } from '../schemas/schemas.dto';
 
 export class UpdateSchemaDto {
-  @ApiPropertyOptional({ ...nameSchema, example: 'database', description: 'Left out, it stays.' })
+  @ApiPropertyOptional({ ...nameSchema, example: 'database', description: 'Unchanged if omitted.' })
   @ValidateIf((_dto, value) => value !== undefined)
   @IsName()
   readonly name?: string;
 
-  @ApiPropertyOptional({ type: String, nullable: true, maxLength: 2000, description: 'Left out, it stays.' })
+  @ApiPropertyOptional({ type: String, nullable: true, maxLength: 2000, description: 'Unchanged if omitted.' })
   @IsOptional()
   @IsString()
   @MaxLength(2000)
@@ -25,7 +25,8 @@ export class UpdateSchemaDto {
   @ApiPropertyOptional({
     ...ownerProperty,
     description:
-      'The project whose administrators may change it too. Left out, it stays. Whoever changes this has to administer the old and the new one; null is for system administrators.',
+      'The owning project, whose admins can also change the schema. Unchanged if omitted. To change it, you must ' +
+      'be an admin of both the old and the new project. Only system administrators can set it to null.',
   })
   @IsOptional()
   @IsString()
@@ -53,7 +54,7 @@ export class BrokenConfigDto {
 
   @ApiPropertyOptional({
     example: 'checkout',
-    description: 'Only if its project was deleted and can still be brought back: the name that it had.',
+    description: "The name of the config's project. Present only if that project is deleted and can still be restored.",
   })
   readonly deletedProject?: string;
 
@@ -62,16 +63,16 @@ export class BrokenConfigDto {
 }
 
 export class ImpactDto {
-  @ApiProperty({ type: [BrokenConfigDto], description: 'Configs that would no longer be valid; the first 100.' })
+  @ApiProperty({ type: [BrokenConfigDto], description: 'The first 100 configs that would become invalid.' })
   readonly breaks: readonly BrokenConfigDto[];
 
-  @ApiPropertyOptional({ example: true, description: 'Set if more configs would break than are listed.' })
+  @ApiPropertyOptional({ example: true, description: 'Present if more configs would become invalid than are listed.' })
   readonly hasMoreBreaks?: boolean;
 
   @ApiProperty({
     type: 'integer',
     example: 12,
-    description: 'How many configs were checked: those of this schema and of all that refer to it, transitively.',
+    description: 'The number of configs that were validated, including those that use this schema through references.',
   })
   readonly checked: number;
 
@@ -79,10 +80,12 @@ export class ImpactDto {
     type: 'integer',
     example: 0,
     description:
-      'How many more configs might no longer be valid. They are in projects that you do not see, or have secrets of projects that you do not administer, so nothing else is told of them, and their values are not checked. While there are any, only a system administrator can make this change. 0 for a change that accepts all that was accepted before.',
+      'The number of additional configs that might become invalid but are not validated or listed, because you ' +
+      'cannot access their project, or they use secrets and you are not an admin there. If this is not 0, only a ' +
+      'system administrator can make the change. Always 0 for a change that only relaxes the schema.',
   })
   readonly hidden: number;
 
-  @ApiProperty({ type: [ContentErrorDto], description: 'As in the answer to the change itself.' })
+  @ApiProperty({ type: [ContentErrorDto], description: 'The warnings that the update itself would return.' })
   readonly warnings: readonly ContentErrorDto[];
 }

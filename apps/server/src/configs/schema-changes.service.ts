@@ -38,19 +38,24 @@ import type { AffectedSchema, Impact } from './schema-impact';
 import { SchemaImpact } from './schema-impact';
 import { requireNothingNewSince, requireUnused } from './schema-change.rules';
 
-/** One round for all configs, one for those that changed meanwhile. After that, writes have to wait for a moment. */
+/**
+ * The first round validates all configs and the second those that changed meanwhile. Later rounds briefly pause writes.
+ */
 const roundsBesideWrites = 2;
 
 interface Checked {
   readonly inspected: InspectedSchema;
   readonly affected: readonly AffectedSchema[];
-  /** The number of schemas, because a deleted one leaves no change to find. */
+  /** Detects deleted schemas, which leave no changed row behind. */
   readonly schemaCount: number;
-  /** The index of the state before the check. */
+  /** The log index at the start of the validation. */
   readonly index: number;
 }
 
-/** Changes schemas that configs use. In this folder because configs know schemas, and not the other way round. */
+/**
+ * Updates and deletes schemas. It lives here because these operations depend on configs, and `schemas/` must not import
+ * `configs/`.
+ */
 @Injectable()
 export class SchemaChangesService {
   constructor(
@@ -89,7 +94,7 @@ export class SchemaChangesService {
       const owner = this.#newOwner(schemaId, projectId, context);
       if (++round > roundsBesideWrites) await this.held.hold(schemaId);
       checked = await this.#checkNew(schemaId, dto.content, checked, context);
-      // Rejects early what `apply` would reject, without an entry in the log.
+      // Fail early, without a log entry, if `apply` would reject the command.
       requireNothingNewSince(this.consensus.state, schemaId, checked.index);
       const { draft, schemaUri, references, closure } = checked.inspected;
       return {
@@ -108,14 +113,14 @@ export class SchemaChangesService {
       };
     };
     const write = proposeChecked(this.consensus, commandFor(updateSchema, dto), prepare, context);
-    // If this fails, the hold expires by itself.
+    // If the release fails, the hold expires on its own.
     write.catch(() => this.held.release(schemaId)).catch(() => undefined);
     const { result } = await withEtagInRejection(context, () => this.#etag(schemaId), write);
     const warnings = checked?.inspected.warnings ?? (await this.checks.warningsOf(dto.content));
     return { ...withOwner(this.consensus.state, result), content: dto.content, warnings };
   }
 
-  /** Whom it belongs to, if that changes. */
+  /** Returns the new owner as a payload field, or an empty object if the owner does not change. */
   #newOwner(schemaId: string, projectId: string | null | undefined, context: RequestContext) {
     const { state } = this.consensus;
     if (projectId === undefined || projectId === ownerOf(state, requireSchema(state, schemaId))) return {};
@@ -124,7 +129,7 @@ export class SchemaChangesService {
     return { projectId };
   }
 
-  /** Rejects as the deletion would. */
+  /** Rejects in the same cases as the deletion itself. */
   previewDeletion(schemaId: string, context: RequestContext): DeletionPreviewDto {
     const { state } = this.consensus;
     const { name } = requireSchema(state, schemaId);
@@ -140,7 +145,7 @@ export class SchemaChangesService {
     await withEtagInRejection(context, () => this.#etag(schemaId), write);
   }
 
-  /** Inspects it like a new schema, because what it refers to may have changed or gone. */
+  /** Validates the schema as if it were new, because its references may have changed or been deleted. */
   async restore(schemaId: string, name: string | undefined, context: RequestContext): Promise<SchemaAnswer> {
     this.consensus.requireUnderstood(restoreSchema);
     const prepare = async () => {
@@ -158,7 +163,10 @@ export class SchemaChangesService {
     return { ...withOwner(state, result), content: new JsonText(content) };
   }
 
-  /** Checks all configs the first time; afterwards those that changed since, as long as the same schemas apply. */
+  /**
+   * Validates all affected configs in the first round. Later rounds validate only the changed configs, unless the
+   * schemas have changed too.
+   */
   async #checkNew(schemaId: string, content: JsonValue, before: Checked | undefined, context: RequestContext) {
     const { state, appliedIndex: index } = this.consensus;
     const schema = requireSchema(state, schemaId);
@@ -178,7 +186,7 @@ export class SchemaChangesService {
         ? this.impacts.checkNew(affected, before.index, deadline, audience)
         : this.impacts.checkAll(affected, deadline, audience)),
     );
-    // Changes during this check have a later index, and `apply` rejects them.
+    // Configs written during this validation have a later index, so `apply` will request another round.
     return { ...checked, index };
   }
 
@@ -186,7 +194,7 @@ export class SchemaChangesService {
     const { state } = this.consensus;
     const ids = change.affected.map(({ schemaId }) => schemaId);
     return audienceOf(state, context, ids, () => {
-      // One of them may have been deleted a moment ago.
+      // A schema may have been deleted concurrently.
       const stored = ids.flatMap((id) => state.withDeleted(schemas).get(id) ?? []);
       const [held, ...dependents] = stored.map(draftedSchema);
       const next = { draft: change.inspected.draft as Draft, content: change.content };
@@ -204,7 +212,7 @@ export class SchemaChangesService {
 
 const isAny = (rows: Iterable<unknown>): boolean => rows[Symbol.iterator]().next().done !== true;
 
-/** Equal if the same schema texts would validate the same contents. */
+/** Equal fingerprints mean that the same schema sources are used for validation. */
 const fingerprintOf = (affected: readonly AffectedSchema[]): string =>
   JSON.stringify(
     affected.map(({ schemaId, bundle }) => [schemaId, bundle.root.key, bundle.references.map(({ key }) => key).sort()]),
@@ -221,9 +229,9 @@ function refuseBreaks({ breaks, brokenCount, hidden }: Impact): void {
 const countConfigs = (count: number): string => (count === 1 ? '1 config' : `${count} configs`);
 
 function describeBreaks(breaks: Impact['breaks'], count: number): readonly string[] {
-  const shown = breaks.length < count ? `; "breaks" shows the first ${breaks.length}` : '';
+  const shown = breaks.length < count ? `; "breaks" lists the first ${breaks.length}` : '';
   const [deleted] = breaks.flatMap(({ deletedProject }) => deletedProject ?? []);
-  const why = `Those of deleted projects, such as ${JSON.stringify(deleted)}, count as long as these can be brought back.`;
+  const why = `Configs of deleted projects, such as ${JSON.stringify(deleted)}, count for as long as those projects can be restored.`;
   return [`${countConfigs(count)} would no longer be valid${shown}.`, ...(deleted === undefined ? [] : [why])];
 }
 
@@ -231,5 +239,6 @@ const describeHidden = (count: number): readonly string[] =>
   count === 0
     ? []
     : [
-        `The schema is also that of ${countConfigs(count)} whose values you may not see. So you can only allow more than before; anything else needs a system administrator.`,
+        `The schema is also used by ${countConfigs(count)} whose values you cannot read, so you can only relax ` +
+          'it. Ask a system administrator to make other changes.',
       ];

@@ -27,16 +27,16 @@ export interface BrokenConfig {
   readonly projectId: string;
   readonly key: string;
   readonly errors: readonly ValidationError[];
-  /** The name of its project, if that was deleted and can be brought back. */
+  /** The name of the config's project, if that project is soft-deleted. */
   readonly deletedProject?: string;
 }
 
 export interface Impact {
-  /** The first broken configs. */
+  /** The first configs that would become invalid. */
   readonly breaks: readonly BrokenConfig[];
-  /** The number of all broken configs that may be named. */
+  /** The total number of invalid configs that the caller may see. */
   readonly brokenCount: number;
-  /** Configs that the change may break, and of which nothing else may be told. */
+  /** The number of configs that might become invalid but must not be revealed to the caller. */
   readonly hidden: number;
   readonly checked: number;
 }
@@ -48,7 +48,7 @@ interface Found {
   checked: number;
 }
 
-/** A schema whose configs a change concerns, as it would be after the change. */
+/** A schema affected by a change, bundled as it would be afterwards. */
 export interface AffectedSchema {
   readonly schemaId: string;
   readonly bundle: SchemaBundle;
@@ -57,14 +57,17 @@ export interface AffectedSchema {
 const bounds = { running: 2, waiting: 16 };
 const mostBreaks = 100;
 const mostErrorsEach = 10;
-/** The most configs, and characters of them, that are read and validated before other requests run. */
+/** The maximum number of configs, and of their characters, to validate before yielding to other requests. */
 const chunkRows = 256;
 const chunkCharacters = 1 << 20;
 
-/** Finds out what a new content of a schema would do to the schemas and configs that depend on it. */
+/** Determines how a schema change would affect dependent schemas and configs. */
 @Injectable()
 export class SchemaImpact {
-  readonly #queue = new BoundedQueue({ ...bounds, detail: 'Too many schemas are being checked against configs.' });
+  readonly #queue = new BoundedQueue({
+    ...bounds,
+    detail: 'Too many schema changes are being validated. Try again shortly.',
+  });
   readonly #filled: FilledConfigs;
 
   constructor(
@@ -76,7 +79,7 @@ export class SchemaImpact {
     this.#filled = new FilledConfigs(consensus, secrets);
   }
 
-  /** Rejects when a schema that refers to this one could no longer be compiled. */
+  /** Rejects if a dependent schema would no longer compile. */
   async findAffected(
     schema: SchemaEntity,
     text: string,
@@ -97,8 +100,8 @@ export class SchemaImpact {
   }
 
   /**
-   * Validates any number of configs while other requests are served. Only a few such checks run at a time, so that a
-   * thread remains for writers of single configs. Rejects `overloaded` beyond.
+   * Validates all affected configs without blocking other requests. Concurrency is limited so that a worker stays free
+   * for ordinary config writes. Rejects with `overloaded` if the queue is full.
    */
   async checkAll(
     affected: readonly AffectedSchema[],
@@ -109,8 +112,8 @@ export class SchemaImpact {
   }
 
   /**
-   * Validates the configs that changed after `since`. They are few and their writers may be waiting, so this does not
-   * queue behind other checks.
+   * Validates only the configs that changed after `since`. Bypasses the queue, because there are few of them and their
+   * writers may be paused.
    */
   async checkNew(
     affected: readonly AffectedSchema[],
@@ -135,7 +138,10 @@ export class SchemaImpact {
           let at = 0;
           while (at < part.configs.length) {
             if (deadline.isOver)
-              reject('timeout', `Only ${found.checked} configs could be checked in time. Nothing was changed.`);
+              reject(
+                'timeout',
+                `Only ${found.checked} configs could be validated before the timeout. Nothing was changed.`,
+              );
             at += await this.#validateSome(part.bundle, part.configs.slice(at), found, audience);
             await setImmediate();
           }
@@ -145,7 +151,7 @@ export class SchemaImpact {
     return found;
   }
 
-  /** Validates as many of the first configs as there is time for, and returns their number. */
+  /** Validates as many leading configs as fit in one worker call, and returns how many that was. */
   async #validateSome(
     bundle: SchemaBundle,
     some: readonly FilledConfig[],
@@ -174,7 +180,10 @@ export class SchemaImpact {
     return deleted ? { deletedProject: deleted.name } : {};
   }
 
-  /** Configs that change meanwhile have a later index, so the next round checks them. Those of deleted projects may come back. */
+  /**
+   * Includes configs of soft-deleted projects. Configs that change during the scan have a later index and are picked up
+   * in the next round.
+   */
   *#chunks(schemaId: string, since: number): Generator<readonly ConfigEntity[]> {
     const rows = this.consensus.state.withDeleted(configs);
     if (since > 0)
@@ -209,13 +218,13 @@ export class SchemaImpact {
       const { name, id } = dependent;
       return reject(
         'schema-in-use',
-        `The schema "${name}" (${id}) refers to it and would no longer be valid: ${error.message}`,
+        `Schema "${name}" (${id}) references this schema and would become invalid: ${error.message}`,
       );
     }
   }
 }
 
-/** They quote no secret. */
+/** Converts validation errors, redacting secret values. */
 function errorsOf({ content, secrets }: ConfigEntity, errors: readonly ValidationError[]): readonly ValidationError[] {
   const all = errors.map(inContent);
   return secrets ? withoutValues(content, all) : all;

@@ -1,22 +1,22 @@
-/** The bits of a signature: a power of two between these, and at least as many as the config has characters. */
+/** A signature's size in bits is a power of two within these bounds, and at least the config's length in characters. */
 const smallest = 64;
 const largest = 65_536;
 const scratch = Buffer.alloc(largest / 8);
 
-/** For each UTF-16 unit, its form in a comparison that ignores case (ECMA-262, Canonicalize). */
+/** Maps each UTF-16 code unit to its case-insensitive form (ECMA-262, Canonicalize). */
 const canonical = Uint16Array.from({ length: 65_536 }, (_, code) => {
   const upper = String.fromCharCode(code).toUpperCase();
   const isOther = upper.length > 1 || (code >= 128 && upper.charCodeAt(0) < 128);
   return isOther ? code : upper.charCodeAt(0);
 });
 
-/** Three consecutive characters, ignoring case, as the number of their bit in the largest signature. */
+/** A case-insensitive trigram, represented by its bit position in the largest signature. */
 export type Gram = number;
 
 /**
- * The signature of a config: a set of bits for the three-character sequences in its key and content. Some sequences
- * share a bit, so it only tells which texts the config does not contain. It is kept as a Latin-1 string, the most compact
- * form on the heap: 8 bytes to 8 KiB, and 24 for the object.
+ * Builds a bit set of the trigrams in a config's key and content. As in a Bloom filter, trigrams can share a bit, so it
+ * can only rule a text out. It is stored as a Latin-1 string, the most compact form on the heap: 8 bytes to 8 KiB, plus
+ * 24 bytes of overhead.
  */
 export function signatureOf(key: string, content: string): string {
   let bits = smallest;
@@ -27,21 +27,21 @@ export function signatureOf(key: string, content: string): string {
   return scratch.toString('latin1', 0, bits / 8);
 }
 
-/** The sequences of a text that a search looks for. */
+/** Returns the trigrams of a search query. */
 export function gramsOf(text: string): Gram[] {
   scratch.fill(0);
   addGrams(text, scratch, largest);
   const grams: Gram[] = [];
   for (let gram = 0; gram < largest; gram++) {
     const byte = scratch[gram >>> 3] ?? 0;
-    // Skips the other seven bits of an empty byte.
+    // Skip the other seven bits of an empty byte.
     if (byte === 0) gram += 7;
     else if (holdsBit(byte, gram)) grams.push(gram);
   }
   return grams;
 }
 
-/** Whether a config with this signature may contain all these sequences. */
+/** Returns whether a config with this signature may contain all of the trigrams. */
 export function mayContain(signature: string, grams: readonly Gram[]): boolean {
   const shift = shiftTo(signature.length * 8);
   for (const gram of grams) {
@@ -53,7 +53,7 @@ export function mayContain(signature: string, grams: readonly Gram[]): boolean {
 
 const holdsBit = (byte: number, bit: number): boolean => (byte & (1 << (bit & 7))) !== 0;
 
-/** The upper bits of a gram are the number of its bit in a smaller signature. */
+/** A trigram's high bits give its position in a smaller signature. */
 const shiftTo = (bits: number): number => Math.clz32(bits) - Math.clz32(largest);
 
 function addGrams(text: string, signature: Uint8Array, bits: number): void {

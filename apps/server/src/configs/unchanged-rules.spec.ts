@@ -8,30 +8,30 @@ const reduced = (after: string, before = schema({})) => {
   return text === undefined ? undefined : (JSON.parse(text) as unknown);
 };
 
-describe('a schema whose rules for a member stay as they were', () => {
-  it('is judged without them', () => {
+describe('dropFieldRules', () => {
+  it('drops the unchanged rule of a field', () => {
     const port = { $ref: '#/$defs/port' };
     const more = { required: ['port'], additionalProperties: false, $defs: { port: { type: 'integer' } } };
     expect(reduced(schema(port, more))).toEqual({ type: 'object', properties: { password: {}, port }, ...more });
   });
 
-  it('is judged without them also if they are those of all others', () => {
+  it('exempts a field that is covered by an unchanged additionalProperties', () => {
     const others = { additionalProperties: password };
     expect(reduced(JSON.stringify(others))).toEqual({ ...others, properties: { password: {} } });
   });
 
   it.each([
-    ['another rule for it', schema({}, {}, { type: 'string', minLength: 5 })],
-    ['no rule for it any more', JSON.stringify({ properties: { port: {} } })],
-    ['a rule that sees all values', schema({}, { allOf: [{ properties: { password: { maxLength: 5 } } }] })],
-    ['a pattern of names', schema({}, { patternProperties: { word: { maxLength: 5 } } })],
-    ['a reference to its rule', schema({ $ref: '#/properties/password' })],
-    ['a reference to the whole', schema({ $ref: '#' })],
-    ['another draft', schema({}, { $schema: 'http://json-schema.org/draft-04/schema#' })],
-    ['no rules', 'true'],
-  ])('is not, with %s', (_case, after) => expect(reduced(after)).toBeUndefined());
+    ["the field's rule changed", schema({}, {}, { type: 'string', minLength: 5 })],
+    ["the field's rule was removed", JSON.stringify({ properties: { port: {} } })],
+    ['an allOf can constrain the field', schema({}, { allOf: [{ properties: { password: { maxLength: 5 } } }] })],
+    ['patternProperties can match the field', schema({}, { patternProperties: { word: { maxLength: 5 } } })],
+    ["a $ref points to the field's rule", schema({ $ref: '#/properties/password' })],
+    ['a $ref points to the root', schema({ $ref: '#' })],
+    ['the draft changed', schema({}, { $schema: 'http://json-schema.org/draft-04/schema#' })],
+    ['the schema is a boolean', 'true'],
+  ])('returns undefined if %s', (_case, after) => expect(reduced(after)).toBeUndefined());
 
-  it('is not either where they lead elsewhere, or were none', () => {
+  it("returns undefined if the field's rule or the old root is a $ref", () => {
     const referring = schema({}, { $defs: { word: {} } }, { $ref: '#/$defs/word' });
     expect(reduced(referring, referring)).toBeUndefined();
     expect(reduced(schema({}), schema({}, { $ref: 'https://example.com/other' }))).toBeUndefined();

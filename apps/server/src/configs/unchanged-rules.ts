@@ -1,19 +1,22 @@
 import { canonicalText, isJsonObject, member, parseStored, setMember } from '@config-guardian/values';
 import type { JsonObject, JsonValue } from '@config-guardian/values';
 
-/** Keywords that see no values of members, or each value alone, through `properties`. */
+/** Keywords that either ignore field values or constrain each field independently. */
 const harmless: ReadonlySet<string> = new Set([
   ...['$schema', '$id', 'id', '$comment', 'title', 'description', 'default', 'examples', 'deprecated'],
   ...['readOnly', 'writeOnly', 'type', 'properties', 'required', 'additionalProperties', 'minProperties'],
   ...['maxProperties', 'propertyNames', 'dependentRequired', '$defs', 'definitions'],
 ]);
 
-/** References to anything but a definition could lead to the rules of these members, or from there to other rules than before. */
+/**
+ * A reference to anything but a definition could point at the dropped rules, or resolve differently once they are gone.
+ */
 const otherReference = /"\$(?:dynamicRef|recursiveRef)":|"\$ref":(?!"#\/(?:\$defs|definitions)\/)/;
 
 /**
- * The text `after` without its rules for these members. Stored configs keep these rules anyway, if they are the same as in
- * `before` and nothing else in the schema sees the values of these members. Undefined if that is not certain.
+ * Returns the schema `after` without its rules for the given fields. Stored configs are known to satisfy those rules if
+ * they are the same as in `before` and nothing else in the schema constrains the fields. Returns undefined if that
+ * cannot be proven.
  */
 export function withoutRulesFor(names: readonly string[], before: string, after: string): string | undefined {
   const [old, next] = [parseStored(before), parseStored(after)];
@@ -24,7 +27,7 @@ export function withoutRulesFor(names: readonly string[], before: string, after:
   for (const name of names) {
     const rule = ruleFor(name, old);
     if (rule !== ruleFor(name, next) || rule.includes('"$ref":')) return undefined;
-    // Draft 4 knows no schema `true`.
+    // Draft 4 does not support `true` as a schema.
     setMember(properties, name, {});
   }
   return canonicalText({ ...next, properties });

@@ -19,7 +19,7 @@ const step = fc.record({
 });
 type Step = typeof step extends fc.Arbitrary<infer Value> ? Value : never;
 
-/** Runs the steps, whatever becomes of each, and answers with the machine and every revision in the order of the log. */
+/** Runs the steps, ignoring rejections, and returns the machine and all revisions in log order. */
 function run(steps: readonly Step[]) {
   const machine = aConfigMachine();
   addSchema(machine, 's1');
@@ -43,8 +43,8 @@ function run(steps: readonly Step[]) {
   return { machine, revisions };
 }
 
-describe('versions of a config', () => {
-  it('have no gap and never repeat, over deletion and creation; the newest revision is the state', () => {
+describe('config versions', () => {
+  it('are consecutive across deletion and recreation, and the newest revision matches the state', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 80 }), (steps) => {
         const { machine, revisions } = run(steps);

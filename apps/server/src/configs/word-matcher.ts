@@ -11,15 +11,15 @@ interface Word {
 
 const mostWords = 12;
 
-/** Without the colon or comma that is copied along from a file. */
+/** Splits a query into words, dropping trailing colons and commas that come with text copied from a file. */
 const wordsIn = (text: string): readonly string[] => {
   const words = text.split(/\s+/).map((word) => word.replace(/(.)[:,]$/, '$1'));
   return [...new Set(words.filter(Boolean))].slice(0, mostWords);
 };
 
 /**
- * Finds every word of a text, in any order: in the key or content of a config, or in the names of its project. At least one
- * is in the config itself.
+ * Matches a config if every word of the query occurs in its key, its content or its project's names, in any order. At
+ * least one word must occur in the config itself.
  */
 export class WordMatcher implements ConfigMatcher {
   readonly #words: readonly Word[];
@@ -38,7 +38,7 @@ export class WordMatcher implements ConfigMatcher {
     return this.#words.reduce((sum, { matcher }) => sum + matcher.effort, 0);
   }
 
-  /** Call this before the configs of a project, with its names. */
+  /** Call this with a project's names before matching its configs. */
   enter(names: readonly string[]): void {
     const others = this.#beside(names);
     this.#wanted = others.length > 0 ? others : this.#words;
@@ -48,7 +48,7 @@ export class WordMatcher implements ConfigMatcher {
     return this.#wanted.every(({ matcher }) => matcher.matches(passed));
   }
 
-  /** The words that none of these names has. */
+  /** Returns the words that occur in none of these names. */
   missingIn(names: readonly string[]): readonly string[] {
     return this.#beside(names).map(({ text }) => text);
   }

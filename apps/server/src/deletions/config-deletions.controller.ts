@@ -29,7 +29,9 @@ export class ConfigDeletionsController {
     operationId: 'deleteConfig',
     summary: 'Delete a config',
     description:
-      'The deletion takes the next version; all revisions stay readable, so the config can be created again with any of them. `expectedVersion`, `note` and `emergency` may also be in a JSON body. Project administrators.',
+      'The deletion is recorded as a new version. All revisions stay readable, so you can recreate the config ' +
+      'from any of them. `expectedVersion`, `note` and `emergency` can also be sent in a JSON body. Requires the ' +
+      '`admin` role.',
   })
   @ShowsDeletion()
   @Writes(null, {

@@ -18,7 +18,7 @@ interface Use {
   readonly unreachable: readonly string[];
 }
 
-/** Says what a deletion would take along, and how many running processes use it. */
+/** Reports what a deletion would remove and how many running instances would be affected. */
 @Injectable()
 export class DeletionPreviews {
   constructor(
@@ -32,7 +32,10 @@ export class DeletionPreviews {
     const taken = [...environmentsOf(state, projectId)];
     const restorableUntil = restorableAfter(state, deleteProject, this.consensus.now);
     if (restorableUntil === null && taken.length > 0)
-      reject('project-has-environments', `Its environments: ${listNames(taken.map((one) => one.name))}.`);
+      reject(
+        'project-has-environments',
+        `The project has these environments: ${listNames(taken.map((one) => one.name))}.`,
+      );
     const counts = new Map<string, number>();
     const slices = new Slices();
     for (const id of [projectId, ...taken.map((one) => one.projectId)]) {
@@ -88,7 +91,7 @@ export class DeletionPreviews {
     };
   }
 
-  /** A process that went without goodbye is not running, as far as anybody knows. */
+  /** Lost instances, which disappeared without disconnecting, do not count as running. */
   async #useOf(projectId: string): Promise<Use> {
     const { items, unreachableNodes, startingNodes } = await this.instances.list(projectId);
     return {

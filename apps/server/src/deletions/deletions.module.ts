@@ -7,7 +7,7 @@ import { DeletionPreviews } from './deletion-previews';
 import { ProjectDeletionsController } from './project-deletions.controller';
 import { Removals } from './removals';
 
-/** Says who uses what a deletion would take away, and removes what stays deleted: it needs to know nearly everything. */
+/** Previews deletions and purges expired ones. This is a separate module because it depends on most other features. */
 @Module({
   imports: [ConfigsModule, InstancesModule, ProjectsModule],
   controllers: [ConfigDeletionsController, ProjectDeletionsController],

@@ -31,14 +31,17 @@ export class ProjectDeletionsController {
     operationId: 'deleteProject',
     summary: 'Delete a project',
     description:
-      'One with environments is refused, unless `include=environments` deletes them too. All configs, roles, webhooks, tokens and API keys end at once, and come back with `restore` within 24 hours. Audit records and revisions are kept. System administrators; an environment also by administrators of its project.',
+      'A project that has environments can only be deleted with `include=environments`. Its configs, roles, ' +
+      'webhooks, API tokens and API keys stop working immediately and can be restored within 24 hours. Audit ' +
+      'records and revisions are kept. Available to system administrators. An environment can also be deleted by ' +
+      'admins of its base project.',
   })
   @ShowsDeletion()
   @ApiQuery({
     name: 'include',
     required: false,
     schema: { type: 'string', enum: ['environments'] },
-    description: 'Delete the environments of the project too. They come back with it.',
+    description: "Also deletes the project's environments. Restoring the project restores them too.",
   })
   @Writes(null, {
     status: 204,
@@ -58,9 +61,12 @@ export class ProjectDeletionsController {
   @Tagged(projectEtag)
   @ApiOperation({
     operationId: 'restoreProject',
-    summary: 'Bring a deleted project back',
+    summary: 'Restore a deleted project',
     description:
-      'Within 24 hours, as it was, with the environments that went with it. Its API keys work again. `GET /v1/projects?deleted=true` lists what you can bring back. System administrators; an environment also by whoever deleted it and is an administrator of its project.',
+      'Restores a project within 24 hours of deletion, including its API keys and the environments that were ' +
+      'deleted with it. Use `GET /v1/projects?deleted=true` to list restorable projects. Available to system ' +
+      'administrators. An environment can also be restored by the user who deleted it, if they are an admin of ' +
+      'its base project.',
   })
   @TakesOptionalBody(RestoreProjectDto)
   @Writes(ProjectDto, {

@@ -16,16 +16,16 @@ import { users } from '../users/users.table';
 import { removeWebhook } from '../webhooks/commands/remove-webhook.command';
 import { webhooks } from '../webhooks/webhooks.table';
 
-/** In one round: the other tasks of the leader wait meanwhile. */
+/** Limits each run, because the leader's other tasks wait for it. */
 const mostParts = 20;
 
 /**
- * Takes away the rows of what can no longer be brought back. What is left to do is in the state, so a new leader goes on where
- * the last one stopped.
+ * Purges soft-deleted rows once they can no longer be restored. Progress is tracked in the replicated state, so a new
+ * leader resumes where the previous one stopped.
  */
 @Injectable()
 export class Removals implements LeaderTask, OnModuleInit {
-  readonly name = 'remove what was deleted';
+  readonly name = 'purge expired deletions';
   readonly #removals: Readonly<Record<string, (id: string) => Promise<unknown>>>;
 
   constructor(
@@ -52,13 +52,16 @@ export class Removals implements LeaderTask, OnModuleInit {
     }
   }
 
-  /** A project has any number of rows, so it takes several parts. */
+  /** A project can have any number of rows, so it is purged in several steps. */
   async #removeProject(projectId: string): Promise<void> {
     const { result } = await this.consensus.executeAsSystem(removePartOfProject, { projectId });
     if (!result.isMore) await this.consensus.executeAsSystem(removeProject, { projectId });
   }
 
-  /** The one that was deleted first, because it may refer to others. An environment comes before the project that took it. */
+  /**
+   * Returns the oldest expired deletion, because it may reference newer ones. An environment comes before the project
+   * it was deleted with.
+   */
   #findOver(): DeletionEntity | undefined {
     const { state, now } = this.consensus;
     const at = new Date(now).toISOString();

@@ -7,9 +7,9 @@ export interface Undecryptable {
   readonly count: number;
 }
 
-/** What a node tells the others about its keys. */
+/** A node's report about its encryption keys, sent to the other nodes. */
 export interface KeyReport {
-  /** The preferred key first. */
+  /** The preferred key comes first. */
   readonly keys: readonly KeyId[];
   /** The keys that decrypt at least one stored value. */
   readonly inUse: readonly KeyId[];
@@ -17,10 +17,10 @@ export interface KeyReport {
 }
 
 export interface ClusterKeys {
-  /** By node ID, for the members that responded. */
+  /** Keyed by node ID. Contains only the nodes that responded. */
   readonly reports: ReadonlyMap<string, KeyReport>;
   readonly members: readonly { readonly nodeId: string; readonly role: 'voter' | 'learner' }[];
-  /** Whether members may still run a release that does not report its keys. */
+  /** Whether some nodes may still run a release that does not report its keys. */
   readonly isUpgrading: boolean;
 }
 
@@ -36,7 +36,7 @@ export const chooseAlone = ([key]: readonly KeyId[]): KeyChoice => (key ? { key 
 const includes = (keys: readonly KeyId[], { kid, fingerprint }: KeyId): boolean =>
   keys.some((key) => key.kid === kid && key.fingerprint === fingerprint);
 
-/** Whether the node has a different value under the name of this key. */
+/** Returns whether the node has a key with the same name but a different value. */
 const contradicts = ({ keys }: KeyReport, key: KeyId): boolean =>
   !includes(keys, key) && keys.some(({ kid }) => kid === key.kid);
 
@@ -48,7 +48,7 @@ function isMajority({ members }: ClusterKeys, nodeIds: readonly string[]): boole
   return 2 * voters.filter(({ nodeId }) => nodeIds.includes(nodeId)).length > voters.length;
 }
 
-/** The nodes that decrypt everything that this one does, and more. */
+/** Returns the nodes that can decrypt strictly more stored values than this one. */
 function betterNodes(cluster: ClusterKeys, own: KeyReport): readonly string[] {
   if (own.undecryptable.length === 0) return [];
   return nodesWhere(
@@ -59,8 +59,9 @@ function betterNodes(cluster: ClusterKeys, own: KeyReport): readonly string[] {
 }
 
 /**
- * Why a node should get no traffic and must not encrypt; undefined if it may. Stored values decide which node is
- * misconfigured, and otherwise the majority does. A key that every node lacks excludes none, because no node would be left.
+ * Returns why a node must not serve traffic or encrypt, or undefined if it is healthy. The stored values determine
+ * which node is misconfigured; if they are inconclusive, the majority does. A key that all nodes lack excludes none of
+ * them, because no node would be left.
  */
 export function exclusionOf(cluster: ClusterKeys, own: KeyReport): string | undefined {
   const better = betterNodes(cluster, own);
@@ -70,7 +71,7 @@ export function exclusionOf(cluster: ClusterKeys, own: KeyReport): string | unde
   const all = [...cluster.reports.values()].flatMap(({ keys }) => keys);
   const distinct = new Map(all.map((key) => [`${key.kid}:${key.fingerprint}`, key]));
   const agreed = [...distinct.values()].filter((key) => isMajority(cluster, holdersOf(key)));
-  // A typo in a key that is only being rolled out does not keep the node from serving.
+  // A typo in a key that is still being rolled out does not stop the node from serving.
   const isServing = own.undecryptable.length === 0 && agreed.some((key) => includes(own.keys, key));
   const contradicted = isServing ? undefined : agreed.find((key) => contradicts(own, key));
   if (!contradicted) return undefined;
@@ -78,13 +79,13 @@ export function exclusionOf(cluster: ClusterKeys, own: KeyReport): string | unde
 }
 
 /**
- * The first key of a node that is safe to encrypt with:
+ * Chooses the node's first key that is safe to encrypt with. That is:
  *
- * - a key that every member has, or
- * - a key that already encrypts stored values, so that writes go on while a member is down, or
- * - while no key is in use, a key that a majority has and no responding member lacks.
+ * - a key that every node has, or
+ * - a key that is already in use, so that writes continue while a node is down, or
+ * - if no key is in use yet, a key that a majority has and no responding node lacks.
  *
- * Excluded nodes do not block the last two. They do block a rotation, which can wait.
+ * Excluded nodes are ignored in the last two cases. They do block a rotation, which is not urgent.
  */
 export function chooseKey(cluster: ClusterKeys, own: KeyReport): KeyChoice {
   const [preferred] = own.keys;
@@ -96,7 +97,7 @@ export function chooseKey(cluster: ClusterKeys, own: KeyReport): KeyChoice {
     const lacking = [...cluster.reports.values()].filter(({ keys }) => !includes(keys, key));
     if (lacking.length === 0 && silent.length === 0) return true;
     const serving = lacking.filter((other) => exclusionOf(cluster, other) === undefined);
-    // A node that lacks a key in use and has not noticed is still catching up, and will be excluded.
+    // A node that lacks a key in use but reports no problem is still catching up, and will be excluded.
     if (includes(own.inUse, key)) return serving.every(({ undecryptable }) => undecryptable.length === 0);
     if (own.inUse.length > 0 || serving.length > 0) return false;
     const holders = nodesWhere(cluster, ({ keys }) => includes(keys, key));
@@ -127,7 +128,10 @@ function differenceIn(cluster: ClusterKeys, key: KeyId): string | undefined {
   return `Key "${key.kid}" ${parts.join(' and ')}. Set SECRETS_KEYS to the same value on all nodes.`;
 }
 
-/** How the keys of a node disagree with the others. A spare key that only some nodes have is a normal rotation step. */
+/**
+ * Describes how a node's keys differ from those of the others. A spare key that only some nodes have is a normal step
+ * in a rotation.
+ */
 export function mismatchOf(cluster: ClusterKeys, own: KeyReport): string | undefined {
   const disputed = own.keys.filter(
     (key, index) => index === 0 || nodesWhere(cluster, (other) => contradicts(other, key)).length > 0,

@@ -19,10 +19,10 @@ const typo = (kid: string): string => `${key(kid)}x`;
 const [a, b] = [key('a'), key('b')];
 const clusterSecret = { CLUSTER_SECRET: 'a cluster secret of the test' };
 
-/** SECRETS_KEYS of a member; `down` and `old` (release 0.3.0) do not respond. */
+/** A node's SECRETS_KEYS. The special values `down` and `old` (release 0.3.0) mean that the node does not respond. */
 type MemberKeys = string;
 
-/** Members n1, n2, ... over one state, connected by an in-memory network. */
+/** Creates nodes n1, n2, ... that share one state and an in-memory network. */
 function aCluster(voters = 3) {
   const machine = aConfigMachine();
   const tokens: Partial<ProviderSessionEntity>[] = [];
@@ -66,7 +66,7 @@ function aCluster(voters = 3) {
       const sealed = secretsOf(consensusOf(machine), machine.events, keys).keyring.encrypt('value', purposeOf(place));
       machine.run(putSecret, { ...place, sealed, expectedVersion: null, checkedIndex: machine.index }, root);
     },
-    /** Restarts all members, and returns a lookup by number. */
+    /** Restarts all nodes and returns a lookup by node number. */
     async start(...all: readonly MemberKeys[]) {
       handlers.clear();
       machine.state.clusterVersion = all.includes('old') ? 3 : 4;
@@ -85,9 +85,9 @@ const refusal = (text: string): Error =>
 
 describe('a node with a mistyped key', () => {
   it.each([
-    ['before the first secret', false, 'mismatch'],
-    ['once secrets are stored', true, 'cannot-decrypt'],
-  ])('is excluded and cannot encrypt %s, while the others go on', async (_name, hasSecrets, status) => {
+    ['before the first secret is stored', false, 'mismatch'],
+    ['after secrets are stored', true, 'cannot-decrypt'],
+  ])('is excluded and cannot encrypt %s, while the others keep working', async (_name, hasSecrets, status) => {
     const cluster = aCluster();
     if (hasSecrets) cluster.store(a);
     const node = await cluster.start(a, a, typo('a'));
@@ -100,7 +100,7 @@ describe('a node with a mistyped key', () => {
     expect(node(1).comparison.hasMismatch).toBe(true);
   });
 
-  it('is excluded even in the majority, because the stored secrets prove it wrong', async () => {
+  it('is excluded even in the majority, because it cannot decrypt the stored secrets', async () => {
     const cluster = aCluster();
     cluster.store(a);
     const node = await cluster.start(a, typo('a'), typo('a'));
@@ -118,24 +118,24 @@ describe('a node with a mistyped key', () => {
     expect(node(3).kid).toThrow(refusal('different value'));
   });
 
-  it('blocks the first secret if nothing shows which value is right', async () => {
+  it('blocks the first secret if it is unclear which value is correct', async () => {
     const node = await aCluster().start(a, 'down', typo('a'));
     expect(node(1).kid).toThrow(refusal('Key "a" has a different value on n3'));
     expect(node(3).kid).toThrow(refusal('Key "a" has a different value on n1'));
     expect(node(1).comparison.own).toMatchObject({ status: 'mismatch', isExcluded: false });
   });
 
-  it('cannot encrypt while it reaches no other node', async () => {
+  it('cannot encrypt while it cannot reach any other node', async () => {
     const node = await aCluster().start('down', 'down', typo('a'));
     expect(node(3).kid).toThrow(refusal('not confirmed by n1, n2'));
   });
 
-  it('is excluded as a read replica too', async () => {
+  it('is also excluded if it is a read replica', async () => {
     const node = await aCluster().start(a, a, a, typo('a'), typo('a'), typo('a'), typo('a'));
     expect([1, 4].map((n) => node(n).comparison.own.isExcluded)).toEqual([false, true]);
   });
 
-  it('stays excluded while the others miss a response', async () => {
+  it('stays excluded when another node briefly stops responding', async () => {
     const cluster = aCluster();
     cluster.store(a);
     const node = await cluster.start(a, 'down', typo('a'));
@@ -145,7 +145,7 @@ describe('a node with a mistyped key', () => {
   });
 });
 
-describe('a member that is down', () => {
+describe('a node that is down', () => {
   it('blocks neither the first secret nor later ones', async () => {
     const cluster = aCluster();
     expect((await cluster.start(a, a, 'down', 'down', 'down'))(1).kid()).toBe('a');
@@ -153,7 +153,7 @@ describe('a member that is down', () => {
     expect((await cluster.start(a, a, 'down'))(1).kid()).toBe('a');
   });
 
-  it('postpones a rotation, and the status says so', async () => {
+  it('postpones a rotation, which the status reports', async () => {
     const cluster = aCluster();
     cluster.store(a);
     const node = await cluster.start(`${b},${a}`, `${b},${a}`, 'down');
@@ -176,7 +176,7 @@ describe('key rotation', () => {
     expect([node(4).kid(), node(4).comparison.own.isExcluded]).toEqual(['a', false]);
   });
 
-  it('raises no mismatch in the documented steps, and uses the new key once all nodes have it', async () => {
+  it('reports no mismatch during the documented steps, and uses the new key once all nodes have it', async () => {
     const cluster = aCluster();
     cluster.store(a);
     const first = await cluster.start(`${a},${b}`, a, a);
@@ -224,7 +224,7 @@ describe('during a rolling upgrade from a release that does not report its keys'
     expect((await aCluster().start(a, 'old', 'old'))(1).kid()).toBe('a');
   });
 
-  it('goes on with the key in use, and refuses a new or mistyped one', async () => {
+  it('keeps using the current key and rejects a new or mistyped one', async () => {
     const cluster = aCluster();
     cluster.store(a);
     expect((await cluster.start(`${b},${a}`, 'old', 'old'))(1).kid()).toBe('a');
@@ -237,7 +237,7 @@ describe('during a rolling upgrade from a release that does not report its keys'
 describe('SSO refresh tokens', () => {
   const fallback = new Sealing(sharedSecrets(parseEnvironment(clusterSecret)));
 
-  it('count like secrets, unless the fallback key encrypts them', async () => {
+  it('are checked like secrets, unless they are encrypted with the fallback key', async () => {
     const cluster = aCluster();
     const sealed = new Keyring(parseEnvironment({ SECRETS_KEYS: a })).encrypt('token', tokenPurpose);
     cluster.tokens.push({ token: sealed }, { token: fallback.seal('token', tokenPurpose) }, { token: '' });
@@ -246,7 +246,7 @@ describe('SSO refresh tokens', () => {
     expect(node(3).comparison.own.detail).toContain('Cannot decrypt 1 SSO refresh token (key "a" is missing)');
   });
 
-  it('stay readable on the other nodes after a sign-in through a mistyped node', async () => {
+  it('stay readable on other nodes after a sign-in through a node with a mistyped key', async () => {
     const node = await aCluster().start(a, a, typo('a'));
     const sealed = node(3).keyring.withFallback(fallback).seal('token', tokenPurpose);
     expect(node(1).keyring.withFallback(fallback).open(sealed, tokenPurpose)).toBe('token');

@@ -18,13 +18,13 @@ import { Keyring } from './keyring';
 
 const keysMethod = 'cluster/keys';
 const intervalMs = 2_000;
-/** Until the node has caught up and compared its keys once. It is not ready before that. */
+/** Used until the first comparison succeeds, because the node is not ready before then. */
 const startIntervalMs = 50;
 const timeoutMs = 1_000;
 const handOverMs = 5_000;
-/** A report outlives a few missed responses, so that readiness does not flap. */
+/** Long enough to cover a few missed responses, so that readiness does not flap. */
 const reportTtlMs = 10_000;
-/** The cluster version from which every member reports its keys. */
+/** The first cluster version in which every node reports its keys. */
 const reportedSince = 4;
 
 export const keyStates = ['ok', 'mismatch', 'cannot-decrypt', 'unknown'] as const;
@@ -34,11 +34,14 @@ export interface KeyStatus {
   readonly detail: string;
   /** The names of the node's keys, the preferred one first. */
   readonly keys: readonly string[];
-  /** Whether clients are better served by other nodes. */
+  /** Whether clients should use other nodes instead. */
   readonly isExcluded: boolean;
 }
 
-/** Checks that this node can decrypt the stored values, compares its keys with the others, and picks the one to encrypt with. */
+/**
+ * Checks that this node can decrypt the stored values, compares its keys with those of the other nodes, and chooses the
+ * encryption key.
+ */
 @Injectable()
 export class KeyComparison implements OnModuleInit, OnApplicationBootstrap, OnModuleDestroy {
   readonly #inventory: KeyInventory;
@@ -61,7 +64,7 @@ export class KeyComparison implements OnModuleInit, OnApplicationBootstrap, OnMo
     this.#inventory = new KeyInventory(registry.encryptedColumns, keyring, new Sealing(sharedSecrets(settings)));
   }
 
-  /** Undefined until the state has been checked once. */
+  /** Undefined until the first inventory of the state. */
   get usage(): KeyUsage | undefined {
     return this.#usage;
   }
@@ -109,19 +112,22 @@ export class KeyComparison implements OnModuleInit, OnApplicationBootstrap, OnMo
     const failure = describeUndecryptable(report.undecryptable, report.keys);
     if (failure !== undefined) return { ...common, status: 'cannot-decrypt', detail: failure };
     const mismatch = mismatchOf(cluster, report);
-    // A node is not blamed for the keys of an excluded one.
+    // Do not report a mismatch that only an excluded node causes.
     const serving = [...cluster.reports].filter(([, other]) => exclusionOf(cluster, other) === undefined);
     const isOwnFault = exclusion !== undefined || mismatchOf({ ...cluster, reports: new Map(serving) }, report);
     if (mismatch !== undefined && isOwnFault) return { ...common, status: 'mismatch', detail: mismatch };
     return { ...common, status: 'ok', detail: describeUse(cluster, report) };
   }
 
-  /** Compares now instead of at the next interval. Concurrent callers share one round. */
+  /** Compares keys immediately. Concurrent callers share one round. */
   compare(): Promise<void> {
     return (this.#comparing ??= this.#compare().finally(() => (this.#comparing = undefined)));
   }
 
-  /** Call before encrypting: a refusal may rest on reports from before another node was restarted. */
+  /**
+   * Call before encrypting. If no key is usable, this compares again, because the reports may predate another node's
+   * restart.
+   */
   async recheckRefusal(): Promise<void> {
     if (this.keyring.hasKeys && !this.keyring.choice.key) await this.compare();
   }
@@ -135,7 +141,7 @@ export class KeyComparison implements OnModuleInit, OnApplicationBootstrap, OnMo
   }
 
   async #compare(): Promise<void> {
-    // Before the first confirmation, the state may lack the values that would reveal a wrong key.
+    // Until the first read barrier, the state may lack the values that would reveal a wrong key.
     if (!this.node.isStarted || (this.network.hasPeers && !this.node.barrier.wasConfirmed)) return;
     const { members } = this.node.log.status();
     const { nodeId: ownId } = this.network.identity;
@@ -151,13 +157,13 @@ export class KeyComparison implements OnModuleInit, OnApplicationBootstrap, OnMo
     this.#log(mismatchOf(this.#cluster, own));
   }
 
-  /** The leader sends webhooks and renews SSO sessions, so it has to be a node that can decrypt. */
+  /** The leader sends webhooks and renews SSO sessions, so it must be able to decrypt. */
   async #handOver(): Promise<void> {
     const { role, voters } = this.node.log.status();
     if (role !== 'leader') return;
     const to = voters.find((nodeId) => this.#received.has(nodeId) && !this.statusOf(nodeId).isExcluded);
     if (to === undefined) return;
-    this.logger.warn(`encryption keys: handing leadership to ${to}`);
+    this.logger.warn(`encryption keys: transferring leadership to ${to}`);
     await handOverLeadership(this.node.log, { to, timeoutMs: handOverMs }, this.logger);
   }
 
@@ -177,7 +183,7 @@ export class KeyComparison implements OnModuleInit, OnApplicationBootstrap, OnMo
     return { keys: this.keyring.keyIds, inUse, undecryptable: this.#usage?.undecryptable ?? [] };
   }
 
-  /** Logs each change of the status once. */
+  /** Logs the status whenever it changes. */
   #log(mismatch: string | undefined): void {
     const { status, detail, isExcluded } = this.own;
     const isFailing = isExcluded || status === 'cannot-decrypt';

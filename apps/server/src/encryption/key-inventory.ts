@@ -9,15 +9,18 @@ import type { Keyring } from './keyring';
 import type { KeyId } from './node-keys';
 
 export interface KeyUsage {
-  /** How many stored values each key of this node decrypts. Unused keys are left out. */
+  /** The number of stored values that each of this node's keys decrypts. Unused keys are omitted. */
   readonly decryptable: ReadonlyMap<KeyId, number>;
   readonly undecryptable: readonly Undecryptable[];
 }
 
-/** The key that decrypts a row, the name of the key that is missing for it, or null if it needs none. */
+/** The key that decrypts a row, the name of the missing key, or null if the row needs none. */
 type RowKey = KeyId | string | null;
 
-/** Finds out which stored values this node can decrypt, by decrypting them: a key's name says nothing about its value. */
+/**
+ * Determines which stored values this node can decrypt. It tries each one, because a matching key name does not prove a
+ * matching key.
+ */
 export class KeyInventory {
   /** Rows are immutable, so each is decrypted only once. */
   readonly #checked = new WeakMap<object, RowKey>();
@@ -35,7 +38,7 @@ export class KeyInventory {
     const slices = new Slices();
     for (const column of this.columns) {
       const missing = new Map<string, number>();
-      // Copied, because the state changes between slices.
+      // Copy the rows, because the state can change between time slices.
       for (const row of [...column.rows(state)]) {
         if (!this.#checked.has(row)) this.#checked.set(row, this.#keyOf(column.ciphertextOf(row)));
         const key = this.#checked.get(row);
@@ -57,7 +60,7 @@ export class KeyInventory {
   }
 }
 
-/** Says what a node with these keys cannot decrypt and how to fix it. Undefined if it can decrypt everything. */
+/** Describes the values that a node cannot decrypt and how to fix that. Returns undefined if there are none. */
 export function describeUndecryptable(values: readonly Undecryptable[], keys: readonly KeyId[]): string | undefined {
   if (values.length === 0) return undefined;
   const parts = values.map(({ noun, kid, count }) => {

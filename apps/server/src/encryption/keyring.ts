@@ -8,12 +8,12 @@ import type { KeyChoice } from './key-agreement.rules';
 import { isSingleNode, keyIdOf, loadKeys } from './node-keys';
 import type { KeyId, KeySettings } from './node-keys';
 
-/** Encrypts and decrypts with SECRETS_KEYS. It only encrypts with a key that the other nodes can decrypt. */
+/** Encrypts and decrypts with SECRETS_KEYS. It encrypts only with a key that the other nodes also have. */
 @Injectable()
 export class Keyring {
   /** The keys of this node, the preferred one first. */
   readonly keyIds: readonly KeyId[];
-  /** The key to encrypt with, or why there is none. `KeyComparison` keeps it current. */
+  /** The key to encrypt with, or the reason why there is none. `KeyComparison` keeps this up to date. */
   choice: KeyChoice;
   readonly #sealings: ReadonlyMap<KeyId, Sealing>;
 
@@ -36,29 +36,29 @@ export class Keyring {
     return key === this.keyIds[0] ? key?.kid : undefined;
   }
 
-  /** Rejects `secrets-key-missing` if this node has no key that it may encrypt with. */
+  /** Rejects with `secrets-key-missing` if this node has no usable encryption key. */
   encrypt(text: string, purpose: string): string {
     const detail = this.choice.refusal ?? '';
     return this.tryEncrypt(text, purpose) ?? reject('secrets-key-missing', { detail, retryAfterSeconds: 30 });
   }
 
-  /** Undefined if this node has no key that it may encrypt with. */
+  /** Returns undefined if this node has no usable encryption key. */
   tryEncrypt(text: string, purpose: string): string | undefined {
     const { key } = this.choice;
     return key && this.#sealings.get(key)?.seal(text, purpose);
   }
 
-  /** Undefined if this node lacks the key, or has a different value for it. */
+  /** Returns undefined if this node lacks the key or has a different value for it. */
   decrypt(sealed: string, purpose: string): string | undefined {
     return this.#open({ sealed, purpose })?.text;
   }
 
-  /** The key of this node that decrypts the value. */
+  /** Returns the key that decrypts the value. */
   keyOf(ciphertext: Ciphertext): KeyId | undefined {
     return this.#open(ciphertext)?.key;
   }
 
-  /** Uses `fallback`, which all nodes must have, whenever there is no key to encrypt with. */
+  /** Returns a cipher that uses `fallback` whenever there is no usable key. All nodes must have the fallback. */
   withFallback(fallback: Sealing): Pick<Sealing, 'seal' | 'open'> {
     return {
       seal: (text, purpose) => this.tryEncrypt(text, purpose) ?? fallback.seal(text, purpose),

@@ -21,13 +21,13 @@ function encryptWithGeneratedKey(): string {
 }
 
 describe('the generated key', () => {
-  it('is created once, and only its owner can read it', () => {
+  it('is created once and is readable only by its owner', () => {
     expect(generateMissingKey(settings())).toBe(generatedKeyPath(dataDir));
     expect(statSync(generatedKeyPath(dataDir)).mode & 0o777).toBe(0o600);
     expect(generateMissingKey(settings())).toBeUndefined();
   });
 
-  it('is not created with SECRETS_KEYS, or for a member of a cluster', () => {
+  it('is not created if SECRETS_KEYS is set or the node is part of a cluster', () => {
     const others = [
       settings({ SECRETS_KEYS: configured }),
       settings({ CLUSTER_SECRET: 'a cluster secret of the test' }),
@@ -51,7 +51,7 @@ describe('the generated key', () => {
     expect(new Keyring(elsewhere).decrypt(sealed, 'test')).toBe('value');
   });
 
-  it.each([0, 30])('stops the start if its file was cut to %i characters, instead of being replaced', (length) => {
+  it.each([0, 30])('fails startup, and is not regenerated, if its file was truncated to %i characters', (length) => {
     encryptWithGeneratedKey();
     const path = generatedKeyPath(dataDir);
     writeFileSync(path, readFileSync(path, 'utf8').slice(0, length));

@@ -26,7 +26,7 @@ export const isSingleNode = ({ clusterSecrets, consensus }: KeySettings): boolea
 export const generatedKeyPath = (dataDir: string): string => resolve(dataDir, 'secrets-keys');
 
 /**
- * Creates the key of a single node that has none, and returns its path if it is new. Nodes of a cluster never generate
+ * Generates a key for a single node that has none, and returns the path of the new file. Cluster nodes never generate
  * one, because each would get a different key.
  */
 export function generateMissingKey(settings: KeySettings): string | undefined {
@@ -37,7 +37,10 @@ export function generateMissingKey(settings: KeySettings): string | undefined {
   return path;
 }
 
-/** SECRETS_KEYS, followed by the generated key: values encrypted before SECRETS_KEYS was set stay readable. */
+/**
+ * Returns SECRETS_KEYS followed by the generated key, so that values encrypted before SECRETS_KEYS was set stay
+ * readable.
+ */
 export function loadKeys({ secretsKeys, dataDir }: KeySettings): readonly NamedSecret[] {
   const configured = secretsKeys ?? [];
   const isConfigured = ({ kid, secret }: NamedSecret): boolean =>

@@ -28,7 +28,7 @@ const rolesIn = (machine: MachineWithLog, projectId: string) =>
   );
 
 describe('an environment', () => {
-  it('is a project with a key of its own and the roles of its parent', () => {
+  it('is a project with its own API key and the roles of its base project', () => {
     const machine = aMachineWithMembers(environmentsFeature);
     const { outcome, events } = machine.append(createEnvironment, environment('live'), asAdam);
     expect(outcome).toMatchObject({ status: 'applied', result: { id: 'live', createdBy: 'adam' } });
@@ -39,7 +39,7 @@ describe('an environment', () => {
     expect(rolesIn(machine, 'live')).toEqual({ adam: 'admin', edith: 'editor', vic: 'viewer' });
   });
 
-  it('is made by administrators of the project, one level deep, under a free name', () => {
+  it('requires a project admin and a unique name, and cannot be nested', () => {
     const machine = aMachineWithEnvironment();
     expect(machine.refused(createEnvironment, environment('x'), { actor: 'edith' })).toBe('forbidden');
     expect(machine.refused(createEnvironment, environment('x'), { actor: 'stan' })).toBe('project-not-found');
@@ -49,13 +49,13 @@ describe('an environment', () => {
     machine.run(createEnvironment, environment('other-live', 'live', 'bank'), asRoot);
   });
 
-  it('has few siblings', () => {
+  it('cannot be created beyond the limit per project', () => {
     const machine = aMachineWithMembers(environmentsFeature);
     for (let n = 0; n < mostEnvironments; n++) machine.run(createEnvironment, environment(`e${n}`), asAdam);
     expect(machine.refused(createEnvironment, environment('more'), asAdam)).toBe('too-many-environments');
   });
 
-  it('takes another name, which no sibling has', () => {
+  it('can be renamed to a name that no sibling uses', () => {
     const machine = aMachineWithEnvironment();
     machine.run(createEnvironment, environment('test'), asAdam);
     const rename = (name: string) => ({ projectId: 'test', name, ifMatch: null });
@@ -67,7 +67,7 @@ describe('an environment', () => {
     machine.run(createEnvironment, environment('next', 'test'), asAdam);
   });
 
-  it('loses the roles that are revoked in its parent, and gets no new or higher ones', () => {
+  it('inherits role revocations from its base project, but not grants or upgrades', () => {
     const machine = aMachineWithEnvironment();
     machine.run(grantRole, { projectId: 'shop', userId: 'stan', role: 'viewer' }, asAdam);
     machine.run(changeRole, { projectId: 'shop', userId: 'vic', role: 'admin', ifMatch: null }, asAdam);
@@ -81,7 +81,7 @@ describe('an environment', () => {
     expect(rolesIn(machine, 'shop')).toEqual({ adam: 'admin', stan: 'viewer', vic: 'admin' });
   });
 
-  it('is deleted by whoever may make it, and with its parent', () => {
+  it('can be deleted by an admin of the base project, and is deleted with that project', () => {
     const machine = aMachineWithEnvironment();
     const remove = (projectId: string) => ({ projectId, ifMatch: null });
     expect(machine.refused(deleteProject, remove('live'), { actor: 'edith' })).toBe('forbidden');

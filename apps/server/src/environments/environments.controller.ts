@@ -26,7 +26,8 @@ export class EnvironmentsController {
     operationId: 'listEnvironments',
     summary: 'List the environments of a project',
     description:
-      'Project administrators. `GET /v1/projects?include=environments` lists those in which you hold a role.',
+      'Requires the `admin` role. To list only the environments where you have a role, use `GET ' +
+      '/v1/projects?include=environments`.',
   })
   @Reads(PageOf(ProjectDto), { list: true, problems: ['forbidden', 'project-not-found', 'cluster-upgrading'] })
   list(@Param('projectId') projectId: string, @Query() query: PageQuery, @Ctx() context: RequestContext) {
@@ -39,9 +40,11 @@ export class EnvironmentsController {
   @Header('Cache-Control', 'no-store')
   @ApiOperation({
     operationId: 'createEnvironment',
-    summary: 'Make an environment of a project',
+    summary: 'Create an environment',
     description:
-      'A project of its own, whose id goes wherever that of a project goes. It has an API key, shown this once, and copies of the roles that the project has now. It is empty until something is promoted. Project administrators.',
+      'An environment is a separate project, and its ID works wherever a project ID does. It starts empty, with ' +
+      "a copy of the base project's current roles and its own API key, which is returned only once. Promote " +
+      'configs to fill it. Requires the `admin` role.',
   })
   @Writes(CreatedProjectDto, {
     status: 201,

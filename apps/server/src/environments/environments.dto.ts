@@ -6,7 +6,7 @@ export class CreateEnvironmentDto extends PickType(CreateProjectDto, ['descripti
   @ApiProperty({
     ...nameSchema,
     example: 'production',
-    description: 'Unique within the project. White space around it is dropped.',
+    description: 'Must be unique within the project. Leading and trailing whitespace is trimmed.',
   })
   @IsName()
   readonly name: string;

@@ -1,9 +1,11 @@
 import type { Feature } from '../consensus/command.registry';
 import { createEnvironment } from './commands/create-environment.command';
 
-/** The tables are registered by projects and configs, whose rules use them. */
+/** The tables are registered by the projects and configs features, whose rules depend on them. */
 export const environmentsFeature: Feature = {
   commands: [createEnvironment],
-  tags: { Environments: 'Staging, production and the like: projects that take their configs from another one.' },
+  tags: {
+    Environments: 'Stages such as staging and production, which receive configs from a base project through promotion.',
+  },
   module: async () => (await import('./environments.module.js')).EnvironmentsModule,
 };

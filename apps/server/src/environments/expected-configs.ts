@@ -13,7 +13,9 @@ import { ExpectedConfigDto } from './promotions.dto';
 
 const pipe = new StrictValidationPipe();
 
-/** Parses what a request took from a dry run. Rejects with all errors, and if a key appears twice. */
+/**
+ * Parses the `expected` items that a client copied from a dry run. Rejects with all errors, including duplicate keys.
+ */
 export async function expectedConfigs(items: readonly unknown[]): Promise<readonly ExpectedConfigDto[]> {
   const errors = new ErrorList();
   const expected: ExpectedConfigDto[] = [];
@@ -25,7 +27,7 @@ export async function expectedConfigs(items: readonly unknown[]): Promise<readon
     try {
       const config = pipe.transform(item, { type: 'body', metatype: ExpectedConfigDto }) as ExpectedConfigDto;
       const other = places.get(config.key);
-      if (other !== undefined) errors.add({ pointer, message: `names the same config as /expected/${other}` });
+      if (other !== undefined) errors.add({ pointer, message: `refers to the same config as /expected/${other}` });
       places.set(config.key, place);
       expected.push(config);
     } catch (error) {
@@ -39,9 +41,9 @@ export async function expectedConfigs(items: readonly unknown[]): Promise<readon
 }
 
 /**
- * Plans what a dry run has shown, and nothing else. Rejects `version-conflict` if one of these configs would come from
- * another version by now, or replace another one. What has arrived already is no conflict: the same request may have
- * brought it before it was stopped.
+ * Plans exactly the changes that a dry run showed. Rejects with `version-conflict` if a source or target version has
+ * changed since. A config that is already promoted is not a conflict, because an interrupted earlier attempt may have
+ * promoted it.
  */
 export async function planExpected(
   state: StateView,
@@ -64,7 +66,10 @@ export async function planExpected(
   return chosen;
 }
 
-/** Whether the environment has what the dry run saw. New values of its secrets do not count: promotions leave them alone. */
+/**
+ * Returns whether the environment's config is unchanged since the dry run. Secret rotations are ignored, because
+ * promotions do not affect secrets.
+ */
 const isStillOwn = (own: ConfigEntity | undefined, known: number | null): boolean =>
   own ? known !== null && isStillVersion(own, known) : known === null;
 
@@ -77,7 +82,7 @@ function differenceOf(
   const source = sourceVersionOf(state, wanted, key);
   const own = planned?.own?.version ?? null;
   const replaced = previousVersion === null ? `create ${key}` : `replace version ${previousVersion} of ${key}`;
-  const [act, now] = source === baseVersion ? [replaced, own] : [`bring version ${baseVersion} of ${key}`, source];
-  if (now === null) return { message: `Expected to ${act}, but there is none.` };
+  const [act, now] = source === baseVersion ? [replaced, own] : [`promote version ${baseVersion} of ${key}`, source];
+  if (now === null) return { message: `Expected to ${act}, but that config does not exist.` };
   return { message: `Expected to ${act}, but the current version is ${now}.`, currentVersion: now };
 }

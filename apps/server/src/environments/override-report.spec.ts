@@ -11,7 +11,7 @@ it('lists more than 10,000 overrides if they fit, and combines them otherwise', 
   expect(mergeTexts({ ...texts, maxBytes: 1024 }).kept).toMatchObject([{ pointer: '', combines: 10_001 }]);
 });
 
-it('reports more overrides than a call can have arguments', () => {
+it('handles more overrides than the argument limit of a function call', () => {
   const report = new OverrideReport(new ResponseBudget(Infinity));
   const overrides = Array.from({ length: 150_000 }, () => ({ pointer: '/a' }));
   report.add('app', overrides, []);

@@ -4,7 +4,7 @@ import { viewOf } from './merge/merge-texts';
 
 export type OverrideOfConfig = OverrideView & { readonly key: string; readonly isCut?: true };
 
-/** The overrides that a promotion keeps or ends, in as much detail as the response has room for. */
+/** Collects the overrides that a promotion keeps or removes, in as much detail as the response size limit allows. */
 export class OverrideReport {
   readonly kept: OverrideOfConfig[] = [];
   readonly ended: OverrideOfConfig[] = [];
@@ -12,12 +12,15 @@ export class OverrideReport {
   constructor(private readonly budget: ResponseBudget) {}
 
   add(key: string, kept: readonly OverrideText[], ended: readonly OverrideText[]): void {
-    // A list can have more entries than a call can have arguments.
+    // Avoid `push(...list)`: the list can exceed the argument limit of a function call.
     for (const override of this.#fit(key, kept)) this.kept.push(override);
     for (const override of this.#fit(key, ended)) this.ended.push(override);
   }
 
-  /** Leaves out the values first, then the pointers. Every config with overrides gets at least one entry. */
+  /**
+   * Drops the values first, then the pointers, until the list fits. Every config with overrides keeps at least one
+   * entry.
+   */
   #fit(key: string, overrides: readonly OverrideText[]): readonly OverrideOfConfig[] {
     if (overrides.length === 0) return [];
     const complete = overrides.map((override) => ({ key, ...viewOf(override) }));

@@ -9,7 +9,7 @@ import type { OverrideText } from './merge/merge-texts';
 import { TextMerge } from './merge/text-merge';
 import type { PlannedConfig } from './promotion-plan';
 
-/** The effect of a promotion on one config: at most one change, and the overrides that it kept or ended. */
+/** The effect of a promotion on one config: at most one change, and the overrides that are kept or no longer differ. */
 export interface PromotedConfig {
   readonly key: string;
   readonly change: WantedChange | null;
@@ -17,10 +17,10 @@ export interface PromotedConfig {
   readonly ended: readonly OverrideText[];
 }
 
-/** The limits of one query: configs, and characters of the environment's contents. */
+/** Limits per history query, in configs and in characters of the environment's contents. */
 const most = { items: 100, size: 4 * 1024 ** 2 } as const;
 
-/** Computes the changes of a promotion, config by config. */
+/** Computes the changes of a promotion, one config at a time. */
 @Injectable()
 export class PromotedChanges {
   constructor(
@@ -28,7 +28,7 @@ export class PromotedChanges {
     private readonly texts: TextMerge,
   ) {}
 
-  /** Returns the same changes each time, because the plan refers to versions, which never change. */
+  /** Yields the same changes on every call, because the plan refers to immutable versions. */
   async *of(
     plan: readonly PlannedConfig[],
     { environmentId, parentId }: { readonly environmentId: string; readonly parentId: string },
@@ -68,7 +68,7 @@ export class PromotedChanges {
     const told = { key, kept, ended };
     const expectedVersion = own.version;
     if (content === null) return { ...told, change: { operation: 'delete', expectedVersion, ...place } };
-    // The parent has deleted the config, but the environment keeps its overrides.
+    // The config was deleted in the base project, but the environment keeps it because it has overrides.
     if (!source || now === null) return { ...told, change: null };
     const followsSchema = before !== null && own.schemaId === base?.schemaId && own.schemaId !== source.schemaId;
     const schema = followsSchema ? { schemaId: source.schemaId } : {};

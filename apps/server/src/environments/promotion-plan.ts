@@ -10,31 +10,31 @@ export interface WantedPromotion {
   readonly environmentId: string;
   readonly parentId: string;
   /**
-   * The source: the parent, or another of its environments. From an environment, the parent's versions that it is based on
-   * are promoted.
+   * The source: the base project or a sibling environment. For a sibling, the base versions of its configs are
+   * promoted.
    */
   readonly fromId: string;
-  /** Only these; null for all. */
+  /** The keys to promote, or null for all. */
   readonly keys: readonly string[] | null;
 }
 
-/** A config that a promotion may change. Versions are those of the parent's config and never change their content. */
+/** A config that a promotion may change. The versions refer to the base project's config and are immutable. */
 export interface PlannedConfig {
   readonly key: string;
   /** The version to promote, which may be a deletion. */
   readonly sourceVersion: number;
   /** The version that the environment's config is based on. */
   readonly baseVersion: number | null;
-  /** The environment's present config. */
+  /** The environment's current config. */
   readonly own: ConfigEntity | undefined;
-  /** The request named the key, so a config that the environment has deleted comes back. */
+  /** True if the request listed this key, in which case a config deleted in the environment is recreated. */
   readonly isNamed: boolean;
 }
 
-/** Secrets are not promoted, so versions that only have new values of them don't count. */
+/** Secrets are not promoted, so ignore versions that were created by a secret rotation. */
 const contentVersionOf = ({ version, sameSince }: ConfigEntity): number => sameSince ?? version;
 
-/** The version of the parent's config that a promotion from there brings. */
+/** Returns the version of the base project's config that the promotion would copy. */
 export function sourceVersionOf(state: StateView, { parentId, fromId }: WantedPromotion, key: string): number | null {
   if (fromId !== parentId) return baseVersionOf(state, { projectId: fromId, key });
   const living = state.of(configs).get(parentId, key);
@@ -42,8 +42,8 @@ export function sourceVersionOf(state: StateView, { parentId, fromId }: WantedPr
 }
 
 /**
- * Lists the configs to promote, in the order of their keys. All rows are of one moment, so that no changeset of the parent is
- * split. They are compared in slices, because there may be any number.
+ * Lists the configs to promote, sorted by key. All rows are read synchronously, so that no changeset in the base
+ * project is split. They are then compared in time slices, because their number is unbounded.
  */
 export async function planPromotion(state: StateView, wanted: WantedPromotion): Promise<readonly PlannedConfig[]> {
   const { environmentId, parentId, fromId } = wanted;
@@ -65,7 +65,7 @@ export async function planPromotion(state: StateView, wanted: WantedPromotion): 
   await slices.next();
   const bases = new Map(await pairsOf(rows.bases, ({ baseVersion }) => baseVersion, slices));
   const owned = new Map(await pairsOf(rows.own, (config) => config, slices));
-  // Those that were promoted before may have been deleted since.
+  // Include previously promoted keys, which may have been deleted since.
   const others = isFromParent ? rows.bases : [];
   const keys = isNamed ? wanted.keys : [...rows.living, ...rows.promoted, ...others].map(({ key }) => key);
   const planned: PlannedConfig[] = [];
@@ -78,7 +78,7 @@ export async function planPromotion(state: StateView, wanted: WantedPromotion): 
   return planned;
 }
 
-/** In the order of their keys, unless the request names them. */
+/** Returns the requested rows or, if no keys were requested, all rows sorted by key. */
 const rowsIn = <Row extends VersionedRow>(
   state: StateView,
   table: TableDefinition<Row, 'byProject'>,

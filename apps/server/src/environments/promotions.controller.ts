@@ -23,9 +23,12 @@ export class PromotionsController {
   @TakesItsTime()
   @ApiOperation({
     operationId: 'promote',
-    summary: 'Bring configs to an environment',
+    summary: 'Promote configs to an environment',
     description:
-      'What the parent has now, with what the environment has changed laid over it. New configs come along, and deletions where nothing was changed. With `dryRun` nothing is written. Repeated with its Idempotency-Key, it is told the changesets alone. Needs the role viewer in every project that is read, and for each config the role that its change needs.',
+      "Copies the base project's current configs to the environment and preserves the environment's overrides. " +
+      'New configs are created, and deletions are applied to configs that have no overrides. With `dryRun`, ' +
+      'nothing is written. A retry with the same Idempotency-Key returns only the changesets. Requires the ' +
+      '`viewer` role in every project that is read, plus the role that each change requires.',
   })
   @TakesOptionalBody(PromoteDto)
   @Writes(PromotionDto, {
@@ -55,9 +58,10 @@ export class PromotionsController {
   @Requires(projectRole('viewer'))
   @ApiOperation({
     operationId: 'listOverrides',
-    summary: 'What a config has instead of what its parent has',
+    summary: 'List the overrides of a config',
     description:
-      'The differences between the content and the version of the parent that it came from. Needs the role viewer in the environment and in its parent.',
+      'Returns the differences between a config in an environment and the base version that it was promoted ' +
+      'from. Requires the `viewer` role in both the environment and its base project.',
   })
   @Reads(OverrideDto, {
     isArray: true,

@@ -21,16 +21,16 @@ import { key, version } from '../configs/configs.dto';
 import { AnyJson } from '../schemas/any-json';
 import { largestVersion } from '../schemas/expected-version';
 
-const isWhole = { message: 'must be a whole number from 1' };
+const isWhole = { message: 'must be a positive integer' };
 
-/** Members that an item of a dry run has under the same names. */
+/** A subset of the fields of a dry run item. */
 export class ExpectedConfigDto {
   @ApiProperty(key)
   @IsString()
-  @Matches(keyPattern, { message: 'must be the key of a config' })
+  @Matches(keyPattern, { message: 'must be a valid config key' })
   readonly key: string;
 
-  @ApiProperty({ ...version, description: "The version of the project's config that arrives." })
+  @ApiProperty({ ...version, description: "The version of the base project's config to promote." })
   @IsInt(isWhole)
   @Min(1, isWhole)
   @Max(largestVersion)
@@ -40,10 +40,10 @@ export class ExpectedConfigDto {
     ...version,
     nullable: true,
     example: 2,
-    description: 'The version that the environment has before; null when it has none.',
+    description: "The environment's current version of the config, or null if it has none.",
   })
   @ValidateIf((_dto, value) => value !== null)
-  @IsInt({ message: 'must be a whole number from 1, or null' })
+  @IsInt({ message: 'must be a positive integer or null' })
   @Min(1, isWhole)
   @Max(largestVersion)
   readonly previousVersion: number | null;
@@ -53,7 +53,8 @@ export class PromoteDto {
   @ApiPropertyOptional({
     example: 'staging',
     description:
-      'Id or name of another environment of the same project: what that one came from is brought, without its overrides. Left out: what the parent has now.',
+      'The ID or name of a sibling environment. Promotes the base versions that this environment uses, without ' +
+      'its overrides. Defaults to the current state of the base project.',
   })
   @ValidateIf((_dto, value) => value !== undefined)
   @IsString()
@@ -64,24 +65,25 @@ export class PromoteDto {
     type: [String],
     minItems: 1,
     example: ['database.primary'],
-    description: 'Only these configs. One that the environment has deleted comes back.',
+    description: 'The keys to promote. A listed config that was deleted in the environment is recreated.',
   })
   @ValidateIf((_dto, value) => value !== undefined)
   @IsArray()
-  @ArrayNotEmpty({ message: 'must not be empty: leave it out to promote all' })
+  @ArrayNotEmpty({ message: 'must not be empty; omit it to promote all configs' })
   @IsString({ each: true })
-  @Matches(keyPattern, { each: true, message: 'must be keys of configs' })
+  @Matches(keyPattern, { each: true, message: 'must contain only valid config keys' })
   readonly keys?: readonly string[];
 
   @ApiPropertyOptional({
     type: [ExpectedConfigDto],
     minItems: 1,
     description:
-      'Items of a dry run, as it showed them: these are promoted and no others. Refused with `version-conflict` when one of them would be another by now; one that has arrived since is left as it is.',
+      'Items copied from a dry run. Only these configs are promoted. Fails with `version-conflict` if the source ' +
+      'or target of any of them has changed since. Configs that are already promoted are skipped.',
   })
   @ValidateIf((_dto, value) => value !== undefined)
   @IsArray()
-  @ArrayNotEmpty({ message: 'must not be empty: leave it out to promote all' })
+  @ArrayNotEmpty({ message: 'must not be empty; omit it to promote all configs' })
   readonly expected?: readonly unknown[];
 
   @TakesNote()
@@ -90,27 +92,39 @@ export class PromoteDto {
   @TakesEmergency()
   readonly emergency?: string;
 
-  @ApiPropertyOptional({ description: 'Write nothing: say what would change, and what is wrong.', default: false })
+  @ApiPropertyOptional({
+    description: 'If true, returns the diff and any errors without applying the changes.',
+    default: false,
+  })
   @IsOptional()
   @IsBoolean()
   readonly dryRun?: boolean;
 }
 
 export class OverrideDto {
-  @ApiProperty({ description: 'JSON pointer into the content; empty for all of it.', example: '/pool' })
+  @ApiProperty({ description: 'A JSON Pointer into the content. Empty for the whole content.', example: '/pool' })
   readonly pointer: string;
 
-  @AnyJson({ required: false, description: 'Of the environment; left out when only the parent has it.', example: 20 })
+  @AnyJson({
+    required: false,
+    description: 'The value in the environment. Omitted if it exists only in the base project.',
+    example: 20,
+  })
   readonly value?: JsonValue;
 
-  @AnyJson({ required: false, description: 'Of the parent; left out when only the environment has it.', example: 5 })
+  @AnyJson({
+    required: false,
+    description: 'The value in the base project. Omitted if it exists only in the environment.',
+    example: 5,
+  })
   readonly parentValue?: JsonValue;
 
   @ApiPropertyOptional({
     type: 'integer',
     example: 12_000,
     description:
-      'Set if the config has too many overrides to list (more than fit into MAX_RESPONSE_BYTES). This entry then covers the whole content, and the field counts the overrides in it.',
+      'The number of overrides, if the list would exceed MAX_RESPONSE_BYTES. In that case this single entry ' +
+      'covers the whole content.',
   })
   readonly combines?: number;
 }
@@ -121,7 +135,7 @@ export class OverrideOfConfigDto extends OverrideDto {
 
   @ApiPropertyOptional({
     example: false,
-    description: 'The values are left out, because the response would exceed MAX_RESPONSE_BYTES.',
+    description: 'True if the values were omitted because the response would exceed MAX_RESPONSE_BYTES.',
   })
   readonly isCut?: boolean;
 }
@@ -132,19 +146,20 @@ export class PromotionDto {
     type: 'array',
     items: { oneOf: [{ $ref: getSchemaPath(ChangesetDto) }, { $ref: getSchemaPath(ChangesetDryRunDto) }] },
     description:
-      'What was written, or with `dryRun` would be: nothing when there is nothing new, several when it is more than one takes.',
+      'The changesets that were applied or, with `dryRun`, would be applied. Empty if there is nothing to ' +
+      'promote. A large promotion is split into several changesets.',
   })
   readonly changesets: readonly (ChangesetDto | ChangesetDryRunDto)[];
 
   @ApiProperty({
     type: [OverrideOfConfigDto],
-    description: 'What the parent changed too: the environment keeps its own.',
+    description: 'Overrides that the environment keeps even though the base project also changed these values.',
   })
   readonly kept: readonly OverrideOfConfigDto[];
 
   @ApiProperty({
     type: [OverrideOfConfigDto],
-    description: 'Overrides that are none any more, because the parent now has the same.',
+    description: 'Former overrides whose value now equals that of the base project.',
   })
   readonly ended: readonly OverrideOfConfigDto[];
 }

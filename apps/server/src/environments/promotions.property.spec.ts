@@ -17,7 +17,7 @@ import type { OverrideText } from './merge/merge-texts';
 import { PromotedChanges } from './promoted-changes';
 import { planPromotion } from './promotion-plan';
 
-/** Each place holds one value or none. A table of them is all that the model knows of a config. */
+/** The model represents a config as a flat table that maps each of these paths to an optional value. */
 const places = ['a', 'b.c', 'b.d'] as const;
 type Values = Readonly<Partial<Record<(typeof places)[number], number>>>;
 
@@ -64,13 +64,13 @@ const step = fc.oneof(
 );
 type Step = typeof step extends fc.Arbitrary<infer Value> ? Value : never;
 
-/** A version: its values, null for a deletion; and the version of the parent that it came from. */
+/** A config version: its values (null for a deletion) and its base version. */
 interface Version {
   readonly values: Values | null;
   readonly base: number | null;
 }
 
-/** An override that a promotion tells of, with parsed values. */
+/** An override reported by a promotion, with parsed values. */
 interface ReportedOverride {
   readonly key: string;
   readonly pointer: string;
@@ -83,7 +83,7 @@ interface PromotionReport {
 }
 const parsed = (text: string | undefined): unknown => (text === undefined ? undefined : JSON.parse(text));
 
-/** What the contract says, value by value. */
+/** A reference implementation of promotion that works on individual values. */
 class Model {
   readonly #versions = new Map<string, Version[]>();
 
@@ -96,7 +96,7 @@ class Model {
 
   now = (project: Project, name: string): Version | undefined => this.versions(project, name).at(-1);
 
-  /** What the config becomes, and what is told of its overrides. */
+  /** Promotes one config and returns the overrides that should be reported. */
   promote(project: 'staging' | 'live', from: Project, name: string, isNamed: boolean): PromotionReport {
     const nothing = { kept: [], ended: [] };
     const source =
@@ -142,7 +142,9 @@ const wholeOf = (values: Values | null): unknown => (values ? parsed(contentOf(v
 const inOrder = (told: readonly ReportedOverride[]): readonly ReportedOverride[] =>
   told.toSorted((a, b) => `${a.key}${a.pointer}`.localeCompare(`${b.key}${b.pointer}`));
 
-/** The real rules on a real state machine; its history is what the database would have. */
+/**
+ * Runs the real promotion code on a real state machine, with an in-memory revision history in place of the database.
+ */
 class Guardian {
   readonly machine: MachineWithLog = aConfigMachine();
   readonly #history: ConfigRevisionEntity[] = [];
@@ -220,7 +222,7 @@ async function perform(guardian: Guardian, model: Model, taken: Step): Promise<v
   const [own, versions] = [model.now(project, name), model.versions(project, name)];
   const at = { projectId: Guardian.idOf(project), key: name };
   const expectedVersion = versions.length;
-  /** The same values in another order are another content, and a version of their own. */
+  /** Compare the stored text: the same values in a different order are different content and create a version. */
   const held = guardian.machine.state.of(configs).get(at.projectId, name)?.content;
   if (kind === 'set') {
     const values = { ...own?.values, [taken.place]: taken.value };
@@ -242,10 +244,10 @@ async function perform(guardian: Guardian, model: Model, taken: Step): Promise<v
   }
 }
 
-/** Without a size there are ten at most, in which most overrides meet no second promotion. */
+/** Without `size`, fast-check generates at most ten steps, too few for most overrides to see a second promotion. */
 const sequences = fc.array(step, { maxLength: 40, size: 'max' });
 
-/** Any sequence of changes, deletions, rollbacks and promotions, after each of which rules and model have the same. */
+/** The property: after every update, deletion, rollback and promotion, the implementation agrees with the model. */
 const agreement = (merge: typeof mergeTexts) =>
   fc.asyncProperty(sequences, async (steps) => {
     const [guardian, model] = [new Guardian(merge), new Model()];
@@ -266,23 +268,23 @@ const agreement = (merge: typeof mergeTexts) =>
   });
 
 describe('promotion', () => {
-  it('does what a table of values says, after any sequence of changes, deletions, rollbacks and promotions', () =>
+  it('matches the model after any sequence of updates, deletions, rollbacks and promotions', () =>
     fc.assert(agreement(mergeTexts), { numRuns: cases(100) }));
 
   it.each<[string, typeof mergeTexts]>([
     [
-      'lets the parent win where the environment has its own',
+      'overwrites overrides with the base value',
       (request) => ({ ...mergeTexts(request), content: request.parent ?? null }),
     ],
     [
-      'takes a whole document for one value',
+      'treats the whole document as one value',
       (request) => {
         const { base, parent = null, own } = request;
         return { ...mergeTexts(request), content: own === base ? parent : own };
       },
     ],
     [
-      'brings back what the environment has taken out',
+      'restores fields that the environment removed',
       (request) => {
         const told = mergeTexts(request);
         const [parent, merged] = [request.parent, told.content].map(
@@ -291,9 +293,9 @@ describe('promotion', () => {
         return { ...told, content: merged ? JSON.stringify({ ...parent, ...merged }) : null };
       },
     ],
-    ['tells of nothing that stays', (request) => ({ ...mergeTexts(request), kept: [] })],
-    ['tells of nothing that has ended', (request) => ({ ...mergeTexts(request), ended: [] })],
-  ])('is caught by that when it %s', async (_what, planted) => {
+    ['does not report kept overrides', (request) => ({ ...mergeTexts(request), kept: [] })],
+    ['does not report ended overrides', (request) => ({ ...mergeTexts(request), ended: [] })],
+  ])('detects a faulty merge that %s', async (_what, planted) => {
     const { failed, errorInstance } = await fc.check(agreement(planted), { numRuns: 1_000, endOnFailure: true });
     expect([failed, String(errorInstance)]).toEqual([true, expect.stringContaining('expect(')]);
   });

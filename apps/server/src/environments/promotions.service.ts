@@ -38,7 +38,7 @@ export interface PromotionAnswer {
   readonly ended: readonly OverrideOfConfig[];
 }
 
-/** Promotes configs to an environment, and lists its overrides. */
+/** Promotes configs to an environment and lists its overrides. */
 @Injectable()
 export class PromotionsService {
   constructor(
@@ -58,7 +58,8 @@ export class PromotionsService {
     const wanted = await this.#resolve(projectId, dto, context);
     const { state } = this.consensus;
     const plan = await (expected ? planExpected(state, wanted, expected) : planPromotion(state, wanted));
-    // Shared by the overrides and the changes of a dry run. A real promotion walks the plan twice.
+    // In a dry run, overrides and diffs share this budget. A real promotion iterates the plan twice, with a new budget
+    // each time.
     const budget = new ResponseBudget(this.settings.maxResponseBytes);
     let report = new OverrideReport(budget);
     const walk = (): AsyncGenerator<WantedChange> => {
@@ -81,7 +82,7 @@ export class PromotionsService {
     return { changesets, kept: report.kept, ended: report.ended };
   }
 
-  /** What the parent has for a limited time would stay here. */
+  /** Flags values that are temporary in the base project, because the promoted copy would not expire. */
   #markEnds(changeset: DryRunAnswer, { parentId: projectId }: WantedPromotion): DryRunAnswer {
     const items = changeset.items.map((item) => {
       const { until } = endOf(this.consensus.state, { projectId, key: item.key });
@@ -90,7 +91,7 @@ export class PromotionsService {
     return { ...changeset, items };
   }
 
-  /** What a request for the same promotion would change. */
+  /** Returns the changes of a promotion, for use in a change request. */
   async plannedChanges(
     projectId: string,
     { expected, ...dto }: Pick<PromoteDto, 'from' | 'keys' | 'expected'>,
@@ -103,7 +104,7 @@ export class PromotionsService {
     return { [Symbol.asyncIterator]: () => this.#walk(plan, wanted) };
   }
 
-  /** Lists the differences between the config and the parent's version that it is based on. */
+  /** Lists the differences between the config and its base version. */
   async overrides(projectId: string, key: string, context: RequestContext): Promise<readonly OverrideView[]> {
     this.consensus.requireUnderstood(createEnvironment);
     const { state } = this.consensus;
@@ -143,7 +144,7 @@ export class PromotionsService {
     const slices = new Slices();
     for (const [place, key] of (keys ?? []).entries()) {
       if (sourceVersionOf(this.consensus.state, wanted, key) === null)
-        errors.add({ pointer: `/keys/${place}`, message: `there is nothing of ${key} to promote` });
+        errors.add({ pointer: `/keys/${place}`, message: `there is no config ${key} to promote` });
       await slices.next();
     }
     if (!errors.isEmpty) reject('config-not-found', { errors: errors.toArray() });
@@ -151,8 +152,8 @@ export class PromotionsService {
   }
 
   /**
-   * Returns the other environment. The error is the same for a missing environment and for one in which the caller has no
-   * role.
+   * Resolves `from` to a sibling environment. A missing environment and one where the caller has no role produce the
+   * same error.
    */
   #sibling({ projectId, parentId }: EnvironmentEntity, from: string, context: RequestContext): string {
     const { state } = this.consensus;
@@ -164,7 +165,7 @@ export class PromotionsService {
       return sibling;
     } catch (error) {
       if (!(error instanceof Rejected)) throw error;
-      const message = 'must be the id or the name of another environment of the same project, in which you have a role';
+      const message = 'must be the ID or name of another environment of the same project where you have a role';
       return reject('project-not-found', { errors: [{ pointer: '/from', message }] });
     }
   }
@@ -174,7 +175,7 @@ export class PromotionsService {
       this.consensus.checkPermission(projectRole('viewer'), context, { projectId: parentId });
     } catch (error) {
       if (!(error instanceof Rejected && error.code === 'project-not-found')) throw error;
-      reject('project-not-found', 'This reads the project that the environment belongs to, in which you have no role.');
+      reject('project-not-found', "This operation reads the environment's base project, where you have no role.");
     }
   }
 }

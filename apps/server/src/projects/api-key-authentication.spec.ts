@@ -24,7 +24,7 @@ function anAuthentication() {
 }
 
 describe('an API key', () => {
-  it('has the promised form, a hint and a hash that does not show it', () => {
+  it('has the documented format, a hint and a SHA-256 hash', () => {
     const minted = mintApiKey('shop');
     expect(minted.apiKey).toMatch(/^cfg_[A-Za-z0-9_-]{43}$/);
     expect(minted.apiKey.endsWith(minted.hint)).toBe(true);
@@ -34,12 +34,12 @@ describe('an API key', () => {
     expect(isApiKey(minted.apiKey)).toBe(true);
   });
 
-  it('opens its project', async () => {
+  it('authenticates as its project', async () => {
     const { authenticate } = anAuthentication();
     await expect(authenticate(apiKey)).resolves.toBe('bank');
   });
 
-  it('opens nothing when it is missing, malformed, unknown, or replaced a moment ago', async () => {
+  it('is rejected if it is missing, malformed, unknown or just replaced', async () => {
     const { machine, authenticate } = anAuthentication();
     const unknown = { code: 'invalid-api-key' };
     await expect(authenticate(undefined)).rejects.toMatchObject(unknown);
@@ -50,7 +50,7 @@ describe('an API key', () => {
     await expect(authenticate(apiKey)).rejects.toMatchObject(unknown);
   });
 
-  it('is limited for each address when unknown, and never slowed when good', async () => {
+  it('is rate-limited per address if invalid, but never if valid', async () => {
     const { authenticate } = anAuthentication();
     const attempt = (address: string) => authenticate('wrong', address).catch(({ code }) => code);
     const codes: string[] = [];

@@ -6,29 +6,29 @@ import { PassportStrategy } from '@nestjs/passport';
 import { Strategy } from 'passport-custom';
 import { ApiKeys } from './api-keys';
 
-/** Authenticates by the API key in `params.apiKey`. The read API puts it there, wherever it was sent. */
+/** Authenticates the API key in `params.apiKey`. The read API copies it there from wherever the client sent it. */
 @Injectable()
 export class ApiKeyStrategy extends PassportStrategy(Strategy, 'api-key') {
   constructor(private readonly apiKeys: ApiKeys) {
     super();
   }
 
-  /** Returns the id of the project that the key belongs to. */
+  /** Returns the ID of the key's project. */
   async validate({ params: { apiKey }, context }: ContextRequest): Promise<string> {
     if (typeof apiKey !== 'string' || apiKey === '')
-      reject('invalid-api-key', 'Send the API key in the header X-API-Key.');
+      reject('invalid-api-key', 'Send the API key in the X-API-Key header.');
     return this.apiKeys.projectOf(apiKey) ?? this.apiKeys.refuse(context.address);
   }
 }
 
-/** Finds the project of a request to the read API. */
+/** Resolves the project of a read API request. */
 @Injectable()
 export class ApiKeyAuthentication {
   readonly #listeners: ((request: ContextRequest) => void)[] = [];
 
   constructor(private readonly strategy: ApiKeyStrategy) {}
 
-  /** Returns the id of the project. Rejects `invalid-api-key` or `rate-limited`. */
+  /** Returns the project ID. Rejects with `invalid-api-key` or `rate-limited`. */
   async authenticate(request: ContextRequest): Promise<string> {
     try {
       return String(await runStrategy(this.strategy, request, () => new Rejected('invalid-api-key')));
@@ -39,7 +39,7 @@ export class ApiKeyAuthentication {
     }
   }
 
-  /** Calls back for each request whose API key is not valid. */
+  /** Registers a listener for requests with an invalid API key. */
   onRefused(listener: (request: ContextRequest) => void): void {
     this.#listeners.push(listener);
   }

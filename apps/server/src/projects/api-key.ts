@@ -15,8 +15,8 @@ const prefix = 'cfg_';
 const charactersBehindPrefix = 43;
 
 /**
- * A key begins with the mark of its project, by which a service knows values of the same project without asking a node. 186
- * random bits follow.
+ * A key consists of the prefix, the project's fingerprint and 186 random bits. The fingerprint lets a client recognize
+ * cached values of the same project without contacting a node.
  */
 export function mintApiKey(projectId: string): MintedApiKey {
   const secret = randomBytes(24)
@@ -28,14 +28,14 @@ export function mintApiKey(projectId: string): MintedApiKey {
 
 export const isApiKey = (text: string): boolean => form.test(text);
 
-/** It may be cut off or mistyped. */
+/** True even for a truncated or mistyped key. */
 export const isMeantAsApiKey = (text: string): boolean => text.startsWith(prefix);
 
-/** Enough of a check before a look-up by the hash, which finds nothing for any text but a key. */
+/** A cheap check before hashing. The lookup by hash rejects any other invalid input. */
 export const isAsLongAsApiKey = (text: string): boolean => text.length === prefix.length + charactersBehindPrefix;
 
 /**
- * The hash that is stored, and by which a received key is looked up. The time of the look-up may reveal something about
- * the hash, but nobody can choose a key by its hash.
+ * Keys are stored and looked up by this hash. Lookup timing may leak part of the hash, but that does not help to find a
+ * matching key.
  */
 export const hashApiKey = (apiKey: string): string => hash('sha256', apiKey, 'hex');

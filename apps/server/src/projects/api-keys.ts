@@ -9,7 +9,7 @@ import { apiKeys } from './projects.table';
 
 const failuresAMinute = 100;
 
-/** Finds the project of an API key. A valid key costs one hash and one look-up, and is never limited here. */
+/** Resolves API keys to projects. A valid key costs one hash and one lookup, and is never rate-limited here. */
 @Injectable()
 export class ApiKeys {
   readonly #failures: FailureLimit;
@@ -21,7 +21,7 @@ export class ApiKeys {
     this.#failures = limits.of({ name: 'unknown-key', failures: failuresAMinute, windowSeconds: 60 });
   }
 
-  /** A key is valid as long as its row exists: the log decides when a grace period is over. */
+  /** A key is valid while its row exists. Grace periods end through a log entry, not the local clock. */
   projectOf(apiKey: string): string | undefined {
     return isAsLongAsApiKey(apiKey) ? this.projectOfHash(hashApiKey(apiKey)) : undefined;
   }
@@ -30,7 +30,7 @@ export class ApiKeys {
     return this.consensus.state.of(apiKeys).get(keyHash)?.projectId;
   }
 
-  /** Rejects `invalid-api-key`, or `rate-limited` when too many unknown keys came from the address. */
+  /** Rejects with `invalid-api-key`, or with `rate-limited` if the address has sent too many invalid keys. */
   async refuse(address: string): Promise<never> {
     await this.#failures.count(networkOf(address));
     return reject('invalid-api-key');

@@ -8,12 +8,12 @@ import type { EnvironmentEntity } from './environment.entity';
 import type { ProjectEntity } from './project.entity';
 import { environments, projects } from './projects.table';
 
-/** A deleted project, or an environment that was deleted by itself or with its project. */
+/** A soft-deleted project or environment. An environment may have been deleted on its own or with its project. */
 export interface DeletedProject {
   readonly deletion: DeletionEntity;
-  /** As its row was, with the name that it had. */
+  /** The row with its original name. */
   readonly project: ProjectEntity;
-  /** Of an environment. */
+  /** Set for an environment. */
   readonly parentId: string | null;
   readonly name: string;
 }
@@ -23,7 +23,7 @@ export function findDeletedProject(state: StateView, projectId: string): Deleted
   return found && asItWas(found);
 }
 
-/** In the order of their ids, those that were deleted themselves. */
+/** Yields deleted projects in ID order, except environments that were deleted with their project. */
 export function* deletedProjects(state: StateView, after?: string): Generator<DeletedProject> {
   for (const found of deletedRows(state, projects, after)) yield asItWas(found);
 }
@@ -34,7 +34,7 @@ export function asItWas({ deletion, row }: Deleted<ProjectEntity>): DeletedProje
   return { deletion, project, parentId, name };
 }
 
-/** What goes with a project, and comes back with it. */
+/** Yields the environments that were deleted with a project and are restored with it. */
 export function* deletedWith(state: StateView, projectId: string): Generator<EnvironmentEntity> {
   for (const environment of state.withDeleted(environments).list('byParent', [projectId]))
     if (state.of(deletions).get(environment.projectId)?.withId === projectId) yield environment;

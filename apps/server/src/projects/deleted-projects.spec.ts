@@ -38,7 +38,10 @@ const environment = (environmentId: string, name = environmentId) => ({
 });
 const gone = (projectId: string) => ({ projectId, ifMatch: null });
 
-/** The project `shop` with the environment `live`, each with a config, a role, a webhook, a key and a token. */
+/**
+ * Creates projects `bank` and `shop`, and the environment `live` of `shop`, each with a config, a webhook, an API key
+ * and an API token.
+ */
 function aShop(): MachineWithLog {
   const machine = new MachineWithLog(new StateMachine(createRegistry()));
   machine.run(createFirstAdmin, { userId: 'root', email: 'root@example.com', passwordHash: '-' });
@@ -64,7 +67,7 @@ function aShop(): MachineWithLog {
 
 type Rows = Readonly<Record<string, readonly VersionedRow[]>>;
 
-/** What readers find in every table, without what a return changes: the stamp of a project, and its environment's place. */
+/** Returns the visible rows of every table, without the modification stamps that a restore changes. */
 function visible({ state }: MachineWithLog): Rows {
   const without = ({ modIndex: _index, updatedAt: _at, updatedBy: _by, ...row }: VersionedRow) => row as VersionedRow;
   return Object.fromEntries(
@@ -74,14 +77,16 @@ function visible({ state }: MachineWithLog): Rows {
   );
 }
 
-/** Ids and hashes contain the name of the project to which a row belongs. */
+/**
+ * Returns the table name of each row of `shop` or `live`. This works because IDs and hashes contain the project name.
+ */
 const namesOfShop = (rows: Rows): readonly string[] =>
   Object.entries(rows).flatMap(([table, all]) =>
     all.filter((row) => /shop|live/.test(JSON.stringify(row))).map(() => table),
   );
 
 describe('a deleted project', () => {
-  it('is gone from every table at once, with its environments, and comes back as it was', () => {
+  it('is hidden from every table immediately, with its environments, and is restored unchanged', () => {
     const machine = aShop();
     const before = visible(machine);
     expect(new Set(namesOfShop(before)).size).toBeGreaterThan(7);
@@ -91,14 +96,14 @@ describe('a deleted project', () => {
       { type: 'project.deleted', payload: { projectId: 'live' } },
       { type: 'project.deleted', payload: { projectId: 'shop' } },
     ]);
-    // However many configs there are.
+    // The number of changed rows does not depend on the number of configs.
     expect(changes.filter(({ table }) => table.kind === 'current')).toHaveLength(3);
     machine.run(restoreProject, { projectId: 'shop' }, root);
     expect(visible(machine)).toEqual(before);
     expect([...machine.state.of(deletions).all()]).toEqual([]);
   });
 
-  it('is found by no index, and does not hide others', () => {
+  it('is excluded from all indexes without hiding other projects', () => {
     const machine = aShop();
     machine.run(deleteProject, gone('shop'), root);
     const { state } = machine;
@@ -113,7 +118,7 @@ describe('a deleted project', () => {
     expect(projectsOf(state.withDeleted(configs).list('bySchema', ['any']))).toEqual(['bank', 'live', 'shop']);
   });
 
-  it('leaves its name to others, and then needs another one', () => {
+  it('releases its name, and must be restored under a new one if that is reused', () => {
     const machine = aShop();
     machine.run(deleteProject, gone('shop'), root);
     machine.run(createProject, project('new', 'shop'), root);
@@ -122,7 +127,7 @@ describe('a deleted project', () => {
     expect(machine.refused(restoreProject, { projectId: 'shop' }, root)).toBe('project-not-found');
   });
 
-  it('keeps its schemas from being deleted, and from being changed without it', () => {
+  it('still blocks deleting its schemas and counts when they are updated', () => {
     const machine = aShop();
     const checkedIndex = machine.index;
     machine.run(deleteProject, gone('bank'), root);
@@ -146,7 +151,7 @@ describe('a deleted project', () => {
     expect(machine.refused(updateSchema, { ...schema, ...noPrecondition, checkedIndex }, root)).toBe('schema-changed');
   });
 
-  it('comes back without keys and roles that ended meanwhile', () => {
+  it('is restored without API keys that expired and roles that were revoked in the meantime', () => {
     const machine = aShop();
     const next = { apiKeyHash: 'next key', apiKeyHint: 'hint', ifMatch: null };
     machine.run(regenerateApiKey, { projectId: 'live', ...next, graceMs: 2 * hour }, root);
@@ -158,7 +163,7 @@ describe('a deleted project', () => {
     expect([...machine.state.of(roles).list('byProject', ['live'])]).toEqual([]);
   });
 
-  it('is brought back by system administrators, an environment also by whoever deleted it and still could', () => {
+  it('can be restored by system administrators, and an environment also by the project admin who deleted it', () => {
     const machine = aShop();
     machine.run(deleteProject, gone('live'), root);
     expect(machine.refused(restoreProject, { projectId: 'live' }, ada)).toBe('project-not-found');
@@ -170,7 +175,7 @@ describe('a deleted project', () => {
     expect(machine.refused(restoreProject, { projectId: 'live' }, ada)).toBe('project-not-found');
   });
 
-  it('takes along no environment that was deleted before, which comes back after it if there is room', () => {
+  it('does not restore a previously deleted environment, which can be restored separately within the limits', () => {
     const machine = aShop();
     machine.run(deleteProject, gone('live'), root);
     machine.run(createEnvironment, environment('live 2', 'live'), root);
@@ -188,7 +193,7 @@ describe('a deleted project', () => {
     });
   });
 
-  it('stays with its environments for a program that has not asked to delete them too', () => {
+  it('cannot have environments unless the caller asked to delete them too', () => {
     const machine = aShop();
     expect(machine.refused(deleteProject, { ...gone('shop'), refusesEnvironments: true }, root)).toBe(
       'project-has-environments',
@@ -196,7 +201,7 @@ describe('a deleted project', () => {
     machine.run(deleteProject, { ...gone('live'), refusesEnvironments: true }, root);
   });
 
-  it('is deleted at once, and refused with environments, as long as a member does not know how to bring it back', () => {
+  it('is hard-deleted, and only without environments, until all nodes support restoring', () => {
     const { type, version } = proposable(deleteProject, gone('shop'), 2);
     expect([type, version]).toEqual(['project.delete', 1]);
     const machine = aShop();
@@ -205,7 +210,7 @@ describe('a deleted project', () => {
     });
     machine.append({ type, version }, gone('live'), root);
     expect(machine.state.withDeleted(projects).get('live')).toBeUndefined();
-    // On its way while the cluster was upgraded, and an environment hidden.
+    // The old command was in flight while the cluster was upgraded and an environment was soft-deleted.
     const upgraded = aShop();
     upgraded.run(deleteProject, gone('live'), root);
     expect(upgraded.append({ type, version }, gone('shop'), root).outcome).toMatchObject({
@@ -214,10 +219,10 @@ describe('a deleted project', () => {
   });
 });
 
-describe('a project that can no longer be brought back', () => {
+describe('a project past its restore window', () => {
   const late = { at: Date.UTC(2026, 0, 2, 1) };
 
-  it('goes in parts of a few hundred rows, environments first, until nothing is left', () => {
+  it('is purged in batches of a few hundred rows, environments first', () => {
     const machine = aShop();
     for (let n = 0; n < 1_000; n++) addConfig(machine, 'shop', `key.${n}`, 'any');
     machine.run(deleteProject, gone('shop'), root);
@@ -240,7 +245,7 @@ describe('a project that can no longer be brought back', () => {
     expect(rows.filter((row) => /shop|live/.test(JSON.stringify(row)))).toEqual([]);
   });
 
-  it('has another day in a cluster that goes on from a backup', () => {
+  it('gets a new restore window in a cluster that was restored from a backup', () => {
     const machine = aShop();
     machine.run(deleteProject, gone('shop'), root);
     const succession = { clusterId: 'former', succession: 'restored', lastIndex: machine.index } as const;

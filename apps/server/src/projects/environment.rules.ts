@@ -3,24 +3,27 @@ import type { StateView } from '../consensus/state/state';
 import type { EnvironmentEntity } from './environment.entity';
 import { environments } from './projects.table';
 
-/** Every environment has copies of its parent's roles, and a revocation in the parent has to visit all of them. */
+/** Limited because each environment has a copy of the base project's roles, and a revocation must visit all of them. */
 export const mostEnvironments = 50;
 
-/** Returns the row of an environment; undefined for any other project. */
+/** Returns undefined if the project is not an environment. */
 export const environmentOf = (state: StateView, projectId: string): EnvironmentEntity | undefined =>
   state.of(environments).get(projectId);
 
 export const environmentsOf = (state: StateView, parentId: string): Iterable<EnvironmentEntity> =>
   state.of(environments).list('byParent', [parentId]);
 
-/** In `projects`, the name of an environment begins with a space. No project name does, so the two cannot collide. */
+/**
+ * In the `projects` table, an environment's name starts with a space. Project names are trimmed, so the two cannot
+ * collide.
+ */
 export const nameInRow = (parentId: string, name: string): string => ` ${parentId} ${name}`;
 
 const rowName = /^ ([^ ]+) (.*)$/su;
 
 /**
- * The parent and name of a project, derived only from its row: when a repeated request is answered, the project may be
- * deleted already.
+ * A project's name and base project, derived from its row alone, because the project may already be deleted when a
+ * retried request is answered.
  */
 export interface ProjectPlace {
   readonly name: string;
@@ -34,7 +37,7 @@ export function placeOf({ name }: { readonly name: string }): ProjectPlace {
   return { name: environment, parentId, environment };
 }
 
-/** The name of an environment is unique within its parent. */
+/** Environment names are unique within their base project. */
 export function requireFreeEnvironmentName(
   state: StateView,
   parentId: string,

@@ -23,11 +23,11 @@ function aTask() {
   return { machine, consensus, task, good };
 }
 
-describe('the task to end replaced API keys', () => {
+describe('ApiKeyExpiry', () => {
   beforeEach(() => jest.useFakeTimers({ now: noon, doNotFake: ['nextTick', 'setImmediate', 'queueMicrotask'] }));
   afterEach(() => jest.useRealTimers());
 
-  it('ends a key that was replaced while it looked on, when it is due and not before', async () => {
+  it('expires a replaced key exactly when its grace period ends', async () => {
     const { machine, consensus, task, good } = aTask();
     await task.perform();
     await consensus.execute(regenerateApiKey, replace(1000), aContext({ actorId: 'adam' }));
@@ -42,7 +42,7 @@ describe('the task to end replaced API keys', () => {
     expect(machine.index).toBe(index + 1);
   });
 
-  it('finds one that was replaced before this node started, or that came with a snapshot', async () => {
+  it('finds keys that were replaced before the node started or that arrived in a snapshot', async () => {
     const { machine, task, good } = aTask();
     machine.run(regenerateApiKey, replace(1000), { ...asRoot, at: noon });
     jest.setSystemTime(noon + 1000);

@@ -11,15 +11,15 @@ import { apiKeyRegenerated } from './project.events';
 import { apiKeys } from './projects.table';
 
 /**
- * How many keys each later round checks. The first one checks all. Keys that came with a snapshot had no event, so only
- * this finds them.
+ * The first run scans all keys and each later run scans this many. The scan finds keys that arrived in a snapshot,
+ * without an event.
  */
 const rowsAtOnce = 500;
 
-/** Ends replaced keys within a round of the leader's tasks after their grace period. */
+/** A leader task that deletes replaced API keys on its first run after their grace period ends. */
 @Injectable()
 export class ExpiringApiKeys implements LeaderTask, OnModuleInit {
-  readonly name = 'end replaced API keys';
+  readonly name = 'expire replaced API keys';
   readonly #projectIds = new Set<string>();
   readonly #walk = new TableWalk<ApiKeyEntity>(rowsAtOnce, ({ hash }) => hash);
   #hasLookedAtAll = false;

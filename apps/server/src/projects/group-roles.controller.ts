@@ -24,8 +24,10 @@ export class GroupRolesController {
   @Requires(projectRole('viewer'))
   @ApiOperation({
     operationId: 'listGroupRoles',
-    summary: 'List the groups that have a role in a project',
-    description: 'All on one page. People have the highest of their own role and those of their groups. Any member.',
+    summary: 'List the group roles of a project',
+    description:
+      "Not paginated. A user's effective role is the highest of their own role and the roles of their groups. " +
+      'Requires the `viewer` role.',
   })
   @Reads(PageOf(GroupRoleDto), { problems: ['forbidden', 'project-not-found'] })
   list(@Param('projectId') projectId: string): Page<GroupRoleEntity> {
@@ -39,8 +41,8 @@ export class GroupRolesController {
   )
   @ApiOperation({
     operationId: 'grantGroupRole',
-    summary: 'Give a group a role in a project',
-    description: "Groups are those of the company's account; nobody keeps a second list here. Project administrators.",
+    summary: 'Grant a role to a group',
+    description: 'Groups and their members come from the SSO identity provider. Requires the `admin` role.',
   })
   @Writes(GroupRoleDto, { status: 201, problems: ['project-not-found', 'role-exists', 'cluster-upgrading'] })
   grant(@Param('projectId') projectId: string, @Body() dto: SetGroupRoleDto, @Ctx() context: RequestContext) {
@@ -51,8 +53,8 @@ export class GroupRolesController {
   @Executes(setGroupRole)
   @ApiOperation({
     operationId: 'changeGroupRole',
-    summary: 'Change the role of a group in a project',
-    description: 'Project administrators.',
+    summary: 'Change the role of a group',
+    description: 'Requires the `admin` role.',
   })
   @Writes(GroupRoleDto, { problems: ['project-not-found', 'role-not-found', 'cluster-upgrading'] })
   change(
@@ -69,8 +71,8 @@ export class GroupRolesController {
   @Executes(revokeGroupRole)
   @ApiOperation({
     operationId: 'revokeGroupRole',
-    summary: 'Take the role of a group in a project away',
-    description: 'It ends at once, in the environments of the project too. Project administrators.',
+    summary: 'Revoke the role of a group',
+    description: "Takes effect immediately, including in the project's environments. Requires the `admin` role.",
   })
   @Writes(null, { status: 204, problems: ['project-not-found', 'role-not-found', 'cluster-upgrading'] })
   async revoke(

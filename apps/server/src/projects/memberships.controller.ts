@@ -18,7 +18,11 @@ export class MembershipsController {
   @Requires(anyUser)
   @ForPrograms()
   @ApiTags('Authentication')
-  @ApiOperation({ operationId: 'getMe', summary: 'Who you are', description: 'Your user with your roles.' })
+  @ApiOperation({
+    operationId: 'getMe',
+    summary: 'Get the current user',
+    description: 'Returns the authenticated user and their project roles.',
+  })
   @Reads(MeDto)
   me(@Ctx() context: RequestContext) {
     return this.memberships.me(context);
@@ -30,7 +34,7 @@ export class MembershipsController {
   @ApiOperation({
     operationId: 'listRolesOfUser',
     summary: 'List the roles of a user',
-    description: 'The user concerned or a system administrator.',
+    description: 'Available to that user and to system administrators.',
   })
   @Reads(PageOf(ProjectRoleDto), { list: true, problems: ['forbidden', 'user-not-found'] })
   list(@Param('userId') userId: string, @Query() query: PageQuery) {

@@ -20,8 +20,7 @@ const isRole = (held: { readonly projectId: string; readonly role: RoleName | nu
   held.role !== null;
 
 /**
- * The roles of one user in all projects. The answer contains names of projects, so this cannot be part of the roles
- * feature.
+ * Lists a user's roles across projects. This is not in the roles feature because the response includes project names.
  */
 @Injectable()
 export class MembershipsService {
@@ -30,7 +29,7 @@ export class MembershipsService {
     @Inject(ENVIRONMENT) private readonly environment: Environment,
   ) {}
 
-  /** With a token for programs, the roles as the token restricts them. */
+  /** For an API token, the roles reflect the token's restrictions. */
   me(context: RequestContext): MeDto {
     const { state } = this.consensus;
     const user = requireActor(state, context);

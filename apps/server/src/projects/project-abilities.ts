@@ -27,11 +27,11 @@ const forPrograms: ReadonlySet<Ability> = new Set([
   ...(['config.change-schema', 'config.rollback', 'config.delete'] as const),
 ]);
 
-/** Of the abilities of a user, those that a program has with a token of this user. */
+/** Filters a user's abilities to those available through an API token. */
 export const abilitiesOfProgram = (held: readonly Ability[], isEnvironment: boolean): readonly Ability[] =>
   held.filter((ability) => forPrograms.has(ability) || (isEnvironment && /^project\./.test(ability)));
 
-/** What a user may do in a project, so that clients can hide what would be refused. */
+/** Lists what a user may do in a project, so that clients can hide unavailable actions. */
 export const abilitiesOf = (role: RoleName | null, isAdmin: boolean, mayDelete = isAdmin): readonly Ability[] => {
   if (isAdmin) return systemAdmin;
   return [...(role === null ? [] : ofRole[role]), ...(mayDelete ? (['project.delete'] as const) : [])];

@@ -1,13 +1,13 @@
 import { hash } from 'node:crypto';
 
-/** Two marks are the same only by a chance of one in 2^48. */
+/** 12 hex digits, so two fingerprints collide with a probability of 1 in 2^48. */
 export const markLength = 12;
 
-/** A short text that always stands for the same one. */
+/** Returns a short, stable hash of the text. */
 export const markOf = (text: string): string => hash('sha256', text, 'hex').slice(0, markLength);
 
 /**
- * Tells whether two things are of the same project to somebody who may not know its id: its API keys begin with it, and
- * clients keep it beside their values.
+ * Identifies a project without revealing its ID. It is embedded in the project's API keys, and clients store it with
+ * their cached values.
  */
 export const projectMark = (projectId: string): string => markOf(`project ${projectId}`);

@@ -3,9 +3,9 @@ import type { ProjectEntity } from './project.entity';
 
 export const projectCreated = defineEvent('project.created')<{ readonly project: ProjectEntity }>();
 export const projectUpdated = defineEvent('project.updated')<{ readonly project: ProjectEntity }>();
-/** Nobody sees its configs, roles and keys any more. They have no events of their own. */
+/** Also hides the project's configs, roles and keys, which emit no separate events. */
 export const projectDeleted = defineEvent('project.deleted')<{ readonly projectId: string }>();
-/** It was deleted, and is back with all that it had. */
+/** A deleted project was restored with all of its data. */
 export const projectRestored = defineEvent('project.restored')<{ readonly projectId: string }>();
 export const apiKeyRegenerated = defineEvent('api-key.regenerated')<{
   readonly project: ProjectEntity;

@@ -12,9 +12,9 @@ import { placeOf } from './environment.rules';
 import type { ProjectEntity } from './project.entity';
 import { apiKeys, projects } from './projects.table';
 
-/** A project without its API key, safe to show, store and publish. */
+/** A project row. It contains no API key, so it is safe to return, store and publish. */
 export type ProjectRow = Pick<ProjectEntity, keyof ProjectEntity>;
-/** A project as one user sees it. */
+/** A project with the caller's role. */
 export type ProjectView = ProjectRow & ProjectPlace & { readonly myRole: RoleName | null };
 
 export function placeOfProject(state: StateView, projectId: string): NamedPlace | undefined {
@@ -24,7 +24,7 @@ export function placeOfProject(state: StateView, projectId: string): NamedPlace 
   return { projectName: parentId === null ? name : requireProject(state, parentId).name, environment };
 }
 
-/** Where something is, for people: names change, and ids tell them nothing. */
+/** Returns the current names of a project and its base project, for display. */
 export function namedPlaceOf(state: StateView, projectId: string) {
   const { name: projectName, parentId } = placeOf(requireProject(state, projectId));
   return { projectId, projectName, ...(parentId !== null && { parentName: requireProject(state, parentId).name }) };
@@ -45,22 +45,25 @@ export const viewOfProject = (state: StateView, caller: Caller, project: Project
   myRole: roleOf(state, caller, project.id),
 });
 
-/** Includes the role of the caller, which changes without the project. */
+/** Includes the caller's role, which can change independently of the project. */
 export const projectEtag = ({ modIndex, myRole }: Pick<ProjectView, 'modIndex' | 'myRole'>): string =>
   etagOf(modIndex, myRole);
 
-/** How many replaced keys of a project can be in their grace period. One more ends the one that expires first. */
+/**
+ * The maximum number of replaced keys in their grace period per project. Beyond that, the key that expires first is
+ * revoked.
+ */
 export const maxKeysInGrace = 4;
 
-/** Sorts the latest end first. The hash decides between equal ones, so that the order is the same on every node. */
+/** Sorts by expiry, latest first. Ties are broken by hash, so that the order is the same on every node. */
 function byEnd(a: ApiKeyEntity, b: ApiKeyEntity): number {
   const [endOfA, endOfB] = [`${a.expiresAt} ${a.hash}`, `${b.expiresAt} ${b.hash}`];
   return endOfA > endOfB ? -1 : endOfA < endOfB ? 1 : 0;
 }
 
 /**
- * Replaces the project's key. Without grace every older key ends now; with it the current one goes on until `endsAt`,
- * and those replaced before keep the end that they were promised.
+ * Retires a project's keys when a new one is generated. Without a grace period, all of them are revoked immediately.
+ * With one, the current key stays valid until `endsAt`, and earlier keys keep their expiry times.
  */
 export function retireApiKeys(
   state: WritableState,

@@ -37,7 +37,9 @@ export class ProjectsController {
     operationId: 'listProjects',
     summary: 'List projects',
     description:
-      'Those in which you hold a role; all for a system administrator. Environments only with `include=environments`. `q` searches name and description. With `deleted=true` instead those that you can bring back, environments too.',
+      'Returns the projects where you have a role, or all projects for a system administrator. Environments are ' +
+      'included only with `include=environments`. `q` searches names and descriptions. Use `deleted=true` to ' +
+      'list the projects and environments that you can restore instead.',
   })
   @Reads(PageOf(ProjectDto), { list: true })
   list(@Query() query: ListProjectsQuery, @Ctx() context: RequestContext) {
@@ -51,7 +53,8 @@ export class ProjectsController {
   @ApiOperation({
     operationId: 'createProject',
     summary: 'Create a project',
-    description: 'The answer shows the API key, this once. System administrators only.',
+    description:
+      "The response includes the project's API key, which is returned only once. Available only to system administrators.",
   })
   @Writes(CreatedProjectDto, { status: 201, problems: ['name-taken'] })
   create(@Body() dto: CreateProjectDto, @Ctx() context: RequestContext) {
@@ -61,7 +64,7 @@ export class ProjectsController {
   @Get(':projectId')
   @Requires(projectRole('viewer'))
   @ForPrograms()
-  @ApiOperation({ operationId: 'getProject', summary: 'Get a project', description: 'Any member.' })
+  @ApiOperation({ operationId: 'getProject', summary: 'Get a project', description: 'Requires the `viewer` role.' })
   @Tagged(projectEtag)
   @Reads(ProjectDto, { tagged: true, problems: ['project-not-found'] })
   get(@Param('projectId') projectId: string, @Ctx() context: RequestContext) {
@@ -74,8 +77,8 @@ export class ProjectsController {
   @Tagged(projectEtag)
   @ApiOperation({
     operationId: 'updateProject',
-    summary: 'Change a project',
-    description: 'Members that are left out stay as they are. Project administrators.',
+    summary: 'Update a project',
+    description: 'Omitted fields are left unchanged. Requires the `admin` role.',
   })
   @Writes(ProjectDto, { problems: ['project-not-found', 'name-taken', 'version-conflict'] })
   update(@Param('projectId') projectId: string, @Body() dto: UpdateProjectDto, @Ctx() context: RequestContext) {
@@ -88,9 +91,10 @@ export class ProjectsController {
   @Header('Cache-Control', 'no-store')
   @ApiOperation({
     operationId: 'regenerateApiKey',
-    summary: 'Replace the API key of a project',
+    summary: 'Regenerate the API key of a project',
     description:
-      'The old key goes on working for `gracePeriodSeconds`; with 0 (the default) every older key ends at once. Project administrators.',
+      'The old key stays valid for `gracePeriodSeconds`. With the default of 0, all previous keys are revoked ' +
+      'immediately. Requires the `admin` role.',
   })
   @TakesOptionalBody(RegenerateApiKeyDto)
   @Writes(RegeneratedApiKeyDto, { problems: ['project-not-found', 'version-conflict'] })
@@ -107,8 +111,8 @@ export class ProjectsController {
   @ForPrograms()
   @ApiOperation({
     operationId: 'getProjectPermissions',
-    summary: 'What you may do in a project',
-    description: 'Any member. For clients that show only what will work.',
+    summary: 'Get your permissions in a project',
+    description: 'Lets clients hide the actions that you cannot perform. Requires the `viewer` role.',
   })
   @Reads(ProjectPermissionsDto, { problems: ['project-not-found'] })
   permissions(@Param('projectId') projectId: string, @Ctx() context: RequestContext) {

@@ -14,20 +14,20 @@ const projectId = '7f8a1f0e-8a52-4a6c-9d55-0d7c7c0f1a22';
 const name = {
   ...nameSchema,
   example: 'checkout',
-  description: 'Unique. White space around it is dropped.',
+  description: 'Must be unique. Leading and trailing whitespace is trimmed.',
 };
 const description = { type: String, nullable: true, maxLength: 2000, example: 'Settings of the checkout service' };
 const apiKey = {
   pattern: '^cfg_[A-Za-z0-9_-]{43}$',
   example: 'cfg_3Jb0f8sKq2Vw7xYzA1BcD4EfG5hI6jK8lM9nO0pQrSt',
-  description: 'Shown this once; a repeated request with the same Idempotency-Key does not show it again.',
+  description: 'The API key. It is returned only once, and not on a retry with the same Idempotency-Key.',
 };
 const myRole = {
   type: String,
   enum: [...roleNames, null],
   nullable: true,
   example: 'admin',
-  description: 'Null for a system administrator without a role in the project.',
+  description: 'Your role in the project. Null for a system administrator without one.',
 };
 
 export class CreateProjectDto {
@@ -56,12 +56,12 @@ export class UpdateProjectDto {
 }
 
 export class ListProjectsQuery extends SearchQuery {
-  @ApiPropertyOptional({ enum: ['environments'], description: 'With this environments are listed too.' })
+  @ApiPropertyOptional({ enum: ['environments'], description: 'Includes environments in the list.' })
   @IsOptional()
   @IsIn(['environments'])
   readonly include?: 'environments';
 
-  @TakesDeleted('List the deleted projects and environments that you can bring back, and no others.')
+  @TakesDeleted('Lists only the deleted projects and environments that you can restore.')
   readonly deleted?: boolean;
 }
 
@@ -72,7 +72,7 @@ export class DeleteProjectQuery extends DryRunQuery {
 }
 
 export class RestoreProjectDto {
-  @ApiPropertyOptional({ ...name, description: 'Another name, if somebody has taken the old one.' })
+  @ApiPropertyOptional({ ...name, description: 'A new name, in case the old one has been reused.' })
   @ValidateIf((_dto, value) => value !== undefined)
   @IsName()
   readonly name?: string;
@@ -95,11 +95,11 @@ export class ProjectDto extends RestorableDto {
     type: String,
     nullable: true,
     example: null,
-    description: 'Of an environment: the project that it belongs to.',
+    description: 'For an environment, the ID of its base project.',
   })
   readonly parentId: string | null;
 
-  @ApiProperty({ type: String, nullable: true, example: null, description: 'Of an environment: its name.' })
+  @ApiProperty({ type: String, nullable: true, example: null, description: 'For an environment, its name.' })
   readonly environment: string | null;
 
   @ApiProperty(myRole)
@@ -118,12 +118,12 @@ export class RegenerateApiKeyDto {
     maximum: 604_800,
     default: 0,
     example: 3600,
-    description: 'How long the replaced key goes on working.',
+    description: 'The number of seconds for which the old key stays valid.',
   })
   @ValidateIf((_dto, value) => value !== undefined)
-  @IsInt({ message: 'gracePeriodSeconds must be a whole number from 0 to 604800' })
-  @Min(0, { message: 'gracePeriodSeconds must be a whole number from 0 to 604800' })
-  @Max(604_800, { message: 'gracePeriodSeconds must be a whole number from 0 to 604800' })
+  @IsInt({ message: 'gracePeriodSeconds must be an integer from 0 to 604800' })
+  @Min(0, { message: 'gracePeriodSeconds must be an integer from 0 to 604800' })
+  @Max(604_800, { message: 'gracePeriodSeconds must be an integer from 0 to 604800' })
   readonly gracePeriodSeconds?: number;
 }
 
@@ -139,7 +139,7 @@ export class RegeneratedApiKeyDto {
     format: 'date-time',
     nullable: true,
     example: '2026-01-31T13:00:00.000Z',
-    description: 'Null when no older key works any more.',
+    description: 'When the old key expires, or null if all previous keys were revoked.',
   })
   readonly previousKeyExpiresAt: string | null;
 }
@@ -152,11 +152,11 @@ export class ProjectPermissionsDto {
     type: String,
     nullable: true,
     example: 'shop-developers',
-    description: "The group of the company's account that gives you the role; null if you have it yourself.",
+    description: 'The SSO group that grants you this role, or null if it was granted to you directly.',
   })
   readonly group: string | null;
 
-  @ApiProperty({ description: 'System administrator.', example: false })
+  @ApiProperty({ description: 'Whether you are a system administrator.', example: false })
   readonly isAdmin: boolean;
 
   @ApiProperty({ enum: abilities, enumName: 'Ability', isArray: true, example: ['project.read', 'config.read'] })
@@ -170,7 +170,7 @@ export class ProjectRoleDto {
   @ApiProperty({ example: 'checkout' })
   readonly projectName: string;
 
-  @ApiPropertyOptional({ example: projectId, description: 'Only of an environment: the project that it belongs to.' })
+  @ApiPropertyOptional({ example: projectId, description: 'For an environment, the ID of its base project.' })
   readonly parentId?: string;
 
   @ApiProperty({ enum: roleNames, enumName: 'RoleName', example: 'editor' })

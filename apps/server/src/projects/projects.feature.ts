@@ -49,6 +49,6 @@ export const projectsFeature: Feature = {
   },
   placeOfProject,
   environmentIdsOf: (state, projectId) => Array.from(environmentsOf(state, projectId), (each) => each.projectId),
-  tags: { Projects: 'Sets of configs with an API key and roles of their own.' },
+  tags: { Projects: 'A project is a set of configs with its own API key and roles.' },
   module: async () => (await import('./projects.module.js')).ProjectsModule,
 };

@@ -18,7 +18,7 @@ import { environmentOf } from './environment.rules';
 import { requireProject } from './project.rules';
 import { projects } from './projects.table';
 
-/** The rules of permissions that `roles/` declares. They are here, because `roles/` does not know the projects. */
+/** Implements the permissions that `roles/` declares. They live here because `roles/` must not depend on projects. */
 export const projectPermissions: readonly PermissionRule[] = [
   {
     rule: 'project-role',
@@ -52,13 +52,16 @@ export const projectPermissions: readonly PermissionRule[] = [
   },
 ];
 
-/** Programs may create, change and delete environments, but not the project itself. */
+/** API tokens may create, update and delete environments, but not top-level projects. */
 function refuseProgram(state: StateView, { token }: Caller, projectId: string): void {
   if (token && !environmentOf(state, projectId))
     reject('forbidden', 'With a token for programs only environments are changed, not the project itself: log in.');
 }
 
-/** Of an environment, also whoever deleted it and still is an administrator of its project. */
+/**
+ * System administrators can restore any project. An environment can also be restored by the user who deleted it, if
+ * they are still an admin of its base project.
+ */
 export function mayRestore(state: StateView, caller: Caller, { deletion, parentId }: DeletedProject): boolean {
   const actor = requireActor(state, caller);
   if (deletion.withId !== null) return false;
@@ -68,14 +71,17 @@ export function mayRestore(state: StateView, caller: Caller, { deletion, parentI
   return role !== null && includesRole(role, 'admin');
 }
 
-/** Whoever may create environments of a project may also delete them, whatever their role in the environment is. */
+/**
+ * Admins of a base project can create its environments, so they can also delete them, regardless of their role in the
+ * environment.
+ */
 export function isEnvironmentOfAdmin(state: StateView, caller: Caller, projectId: string): boolean {
   const environment = environmentOf(state, projectId);
   const role = environment ? roleOf(state, caller, environment.parentId) : null;
   return role !== null && includesRole(role, 'admin');
 }
 
-/** For appliers that change several projects, and know only then in which ones the actor needs a role. */
+/** Also called by commands that change several projects, where the required roles are known only at apply time. */
 export function checkProjectRole(
   state: StateView,
   caller: Caller,
@@ -87,7 +93,7 @@ export function checkProjectRole(
   requireProjectRole(state, caller, projectOf(state, caller, subject), needed);
 }
 
-/** Checks the actor before the project, so that strangers cannot find out which projects exist. */
+/** Checks the actor first, so that unauthenticated callers cannot discover which projects exist. */
 function projectOf(state: StateView, caller: Caller, { projectId }: PermissionSubject): string {
   requireActor(state, caller);
   return requireProject(state, String(projectId)).id;

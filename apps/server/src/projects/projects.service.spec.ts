@@ -24,8 +24,8 @@ function services() {
   };
 }
 
-describe('the list of projects', () => {
-  it('holds what the caller may see, page by page', () => {
+describe('listing projects', () => {
+  it('pages through the projects that the caller can see', () => {
     const { machine, projects } = services();
     for (const id of ['a', 'b', 'c', 'z']) aProject(machine, id);
     for (const projectId of ['a', 'z']) machine.run(grantRole, { projectId, userId: 'vic', role: 'editor' }, asRoot);
@@ -44,7 +44,7 @@ describe('the list of projects', () => {
     expect(idsOf('stan')).toEqual([[]]);
   });
 
-  it('shows the role of the caller and is searched by name and description', () => {
+  it("includes the caller's role and supports search by name and description", () => {
     const { machine, projects } = services();
     aProject(machine, 'bank');
     expect(projects.list(page(), as('vic')).items).toMatchObject([{ id: 'shop', myRole: 'viewer' }]);
@@ -52,13 +52,13 @@ describe('the list of projects', () => {
     expect(projects.list(page({ q: 'nothing' }), as('root')).items).toEqual([]);
   });
 
-  it('refuses a cursor that is none', () => {
+  it('rejects a malformed cursor', () => {
     expect(() => services().projects.list(page({ cursor: 'x' }), as('root'))).toThrow('validation-failed');
   });
 });
 
-describe('projects', () => {
-  it('show their key once: a repeated request gets the first outcome without it', async () => {
+describe('ProjectsService', () => {
+  it('returns the API key on creation, but not on a retry', async () => {
     const { projects } = services();
     const dto = { name: '  bank\t', description: 'money' };
     const first = await projects.create(dto, as('root', 'once'));
@@ -68,7 +68,7 @@ describe('projects', () => {
     expect(await projects.create(dto, as('root', 'once'))).toEqual(shown);
   });
 
-  it('say when the replaced key ends, and do not show the new one twice', async () => {
+  it("returns the old key's expiry on regeneration, and omits the new key on a retry", async () => {
     const { projects } = services();
     const first = await projects.regenerateApiKey('shop', { gracePeriodSeconds: 60 }, as('adam', 'once'));
     expect(first).toMatchObject({ apiKey: expect.stringMatching(/^cfg_/), previousKeyExpiresAt: expect.any(String) });
@@ -77,7 +77,7 @@ describe('projects', () => {
     expect(await projects.regenerateApiKey('shop', {}, as('adam'))).toMatchObject({ previousKeyExpiresAt: null });
   });
 
-  it('tell each caller what they may do, more with each role', () => {
+  it('returns more permissions for each higher role', () => {
     const { projects } = services();
     const of = (actor: string) => projects.permissions('shop', as(actor));
     expect(of('vic')).toMatchObject({ role: 'viewer', isAdmin: false });
@@ -91,8 +91,8 @@ describe('projects', () => {
   });
 });
 
-describe('the members of a project', () => {
-  it('are listed with their e-mails, page by page', () => {
+describe('project members', () => {
+  it('are listed in pages, with their email addresses', () => {
     const { roles } = services();
     const first = roles.list('shop', page({ limit: 2 }));
     expect(first.items).toMatchObject([
@@ -103,7 +103,7 @@ describe('the members of a project', () => {
     expect(rest).toMatchObject({ items: [{ userId: 'vic' }], nextCursor: null });
   });
 
-  it('are added by id or by e-mail, in any case, but not by both or neither', async () => {
+  it('are added by either ID or case-insensitive email address, but not both', async () => {
     const { roles } = services();
     const wrong = { code: 'validation-failed' };
     await expect(roles.grant('shop', { role: 'viewer' }, as('adam'))).rejects.toMatchObject(wrong);
@@ -115,7 +115,7 @@ describe('the members of a project', () => {
     expect(granted).toMatchObject({ userId: 'stan', email: 'stan@example.com', role: 'viewer' });
   });
 
-  it('answer a repeated request as the first, also when the user is gone by then', async () => {
+  it('are returned unchanged on a retry, even if the user has since been deleted', async () => {
     const { machine, roles } = services();
     const dto = { email: 'stan@example.com', role: 'viewer' } as const;
     const first = await roles.grant('shop', dto, as('adam', 'once'));
@@ -124,8 +124,8 @@ describe('the members of a project', () => {
   });
 });
 
-describe('the roles of a user', () => {
-  it('name their projects, in the list and in what users see of themselves', () => {
+describe("a user's roles", () => {
+  it("include project names, both in the list and in the current user's profile", () => {
     const { machine, memberships } = services();
     aProject(machine, 'bank');
     machine.run(grantRole, { projectId: 'bank', userId: 'vic', role: 'admin' }, asRoot);

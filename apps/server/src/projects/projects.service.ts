@@ -159,7 +159,7 @@ export class ProjectsService {
   }
 }
 
-/** Lists environments only on request. */
+/** Filters out environments unless they were requested. */
 function* selectListed(
   projects: Iterable<ProjectEntity>,
   include: 'environments' | undefined,

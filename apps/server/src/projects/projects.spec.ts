@@ -25,7 +25,7 @@ const keysOf = (machine: MachineWithLog, projectId = 'shop') =>
   );
 
 describe('a project', () => {
-  it('is created with its key, of which only the hash is kept and neither is told', () => {
+  it('is created with an API key whose hash is not exposed in results, events or history', () => {
     const machine = aMachineWithMembers();
     const { outcome, events, changes } = machine.append(createProject, bank, asRoot);
     const row = { id: 'bank', name: 'bank', description: null, apiKeyHint: 'hint', createdBy: 'root' };
@@ -36,7 +36,7 @@ describe('a project', () => {
     expect(JSON.stringify(told)).not.toContain('bank-key');
   });
 
-  it('has a name of its own, which is free again when it is renamed or deleted', () => {
+  it('has a unique name, which is released on rename or deletion', () => {
     const machine = aMachineWithMembers();
     const rename = (name: string) => ({ projectId: 'bank', name, ifMatch: null });
     machine.run(createProject, bank, asRoot);
@@ -49,7 +49,7 @@ describe('a project', () => {
     machine.run(updateProject, rename('bank'), asRoot);
   });
 
-  it('keeps what a change leaves out', () => {
+  it('keeps the fields that an update omits', () => {
     const machine = aMachineWithMembers();
     machine.run(updateProject, { projectId: 'shop', description: 'sells', ifMatch: null }, asAdam);
     expect(machine.run(updateProject, { projectId: 'shop', name: 'store', ifMatch: null }, asAdam)).toMatchObject({
@@ -64,7 +64,7 @@ describe('a project', () => {
     });
   });
 
-  it('is changed and deleted only as the one that the caller saw', () => {
+  it('enforces If-Match on update, deletion and key regeneration', () => {
     const machine = aMachineWithMembers();
     const { modIndex } = machine.run(updateProject, { projectId: 'shop', name: 'store', ifMatch: null }, asAdam);
     const stale = { projectId: 'shop', ifMatch: modIndex - 1 };
@@ -74,7 +74,7 @@ describe('a project', () => {
     machine.run(deleteProject, { projectId: 'shop', ifMatch: modIndex }, asRoot);
   });
 
-  it('takes roles and keys with it and leaves those of others', () => {
+  it('is deleted with its roles and keys, without affecting other projects', () => {
     const machine = aMachineWithMembers();
     aProject(machine, 'other');
     const { events } = machine.append(deleteProject, { projectId: 'shop', ifMatch: null }, asRoot);
@@ -88,7 +88,7 @@ describe('a project', () => {
     ['adam', 'forbidden', 'applied', 'forbidden'],
     ['edith', 'forbidden', 'forbidden', 'forbidden'],
     ['stan', 'forbidden', 'project-not-found', 'project-not-found'],
-  ])('as %s: create %s, change %s, delete %s', (actor, create, change, remove) => {
+  ])('authorizes %s: create %s, update %s, delete %s', (actor, create, change, remove) => {
     const machine = aMachineWithMembers();
     const codeOf = (outcome: { status: string; code?: string }) => outcome.code ?? outcome.status;
     expect(codeOf(machine.attempt(createProject, bank, { actor }))).toBe(create);
@@ -100,7 +100,7 @@ describe('a project', () => {
 });
 
 describe('an API key', () => {
-  it('is replaced at once without a grace period, and every older one with it', () => {
+  it('is revoked immediately, with all older keys, if there is no grace period', () => {
     const machine = aMachineWithMembers();
     machine.run(regenerateApiKey, replace('second', 60_000), asAdam);
     expect(machine.run(regenerateApiKey, replace('third'), asAdam)).toEqual({
@@ -111,7 +111,7 @@ describe('an API key', () => {
     expect(machine.state.of(projects).get('shop')).toMatchObject({ apiKeyHint: 'hird', updatedBy: 'adam' });
   });
 
-  it('goes on until the end that was promised, counted from the entry', () => {
+  it("stays valid for its grace period, measured from the log entry's timestamp", () => {
     const machine = aMachineWithMembers();
     expect(machine.run(regenerateApiKey, replace('second', 60_000), { ...asAdam, at: noon })).toEqual({
       apiKeyHint: 'cond',
@@ -125,7 +125,7 @@ describe('an API key', () => {
     });
   });
 
-  it('never has more than a few predecessors in their grace period: the one that ends first goes', () => {
+  it('is revoked early if too many keys are in their grace period and it expires first', () => {
     const machine = aMachineWithMembers();
     for (let n = 1; n <= maxKeysInGrace + 1; n += 1)
       machine.run(regenerateApiKey, replace(`k${n}`, n * 60_000), { ...asAdam, at: noon });
@@ -133,7 +133,7 @@ describe('an API key', () => {
     expect(kept).toEqual(Array.from({ length: maxKeysInGrace + 1 }, (_, n) => `k${n + 1}`));
   });
 
-  it('ends by the time of the entry, on every node at the same index', () => {
+  it("expires based on the log entry's timestamp, so that all nodes agree", () => {
     const machine = aMachineWithMembers();
     machine.run(regenerateApiKey, replace('second', 60_000), { ...asAdam, at: noon });
     const expire = { projectId: 'shop' };
@@ -145,7 +145,7 @@ describe('an API key', () => {
     expect(machine.run(expireApiKeys, { projectId: 'gone' })).toEqual({ expired: 0 });
   });
 
-  it("is never a user's to expire", () => {
+  it('can be expired only by the system', () => {
     expect(() => aMachineWithMembers().attempt(expireApiKeys, { projectId: 'shop' }, asRoot)).toThrow(
       'the node itself',
     );

@@ -77,7 +77,7 @@ export const groupRoleOfProject: ReferenceDefinition<GroupRoleEntity, ProjectEnt
   onDelete: 'cascade',
 };
 
-/** Declared here, because roles stands to the left of projects. */
+/** Declared here because `roles/` must not depend on `projects/`. */
 export const roleOfProject: ReferenceDefinition<RoleEntity, ProjectEntity> = {
   from: roles,
   index: 'byProject',

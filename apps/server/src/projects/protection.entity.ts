@@ -2,7 +2,7 @@ import { Column, Entity, ForeignKey, PrimaryColumn } from 'typeorm';
 import { StampedEntity } from '../database/stamped.entity';
 import { ProjectEntity } from './project.entity';
 
-/** Who may change a protected project alone, for a reason that everybody sees. */
+/** The minimum role that may make emergency changes in a protected project. */
 export type EmergencyRole = 'admin' | 'editor' | 'nobody';
 
 @Entity({ name: 'protections', comment: 'Projects whose configs change only when several people agree.' })

@@ -10,17 +10,17 @@ export type Protection = Pick<ProtectionEntity, 'approvals' | 'undoHours' | 'eme
 export const emergencyRoles = ['admin', 'editor', 'nobody'] as const satisfies readonly EmergencyRole[];
 export const defaultProtection = { undoHours: 24, emergency: 'admin' } as const;
 
-/** Undefined for a project that anybody with the role may change alone. */
+/** Returns undefined if the project is not protected. */
 export const protectionOf = (state: StateView, projectId: string): ProtectionEntity | undefined =>
   state.of(protections).get(projectId);
 
 const reach: Readonly<Record<EmergencyRole, number>> = { nobody: 0, admin: 1, editor: 2 };
 
-/** Whether the second one lets more pass than the first. */
+/** Returns whether `next` is less strict than `current` in any respect. */
 export const isWeaker = (held: Protection, next: Protection): boolean =>
   next.approvals < held.approvals || next.undoHours > held.undoHours || reach[next.emergency] > reach[held.emergency];
 
-/** Deleting a project takes its configs away without a revision, so it has this check of its own. */
+/** Deleting a project removes its configs without creating revisions, so it needs its own protection check. */
 export function requireUnprotected(state: StateView, projectIds: readonly string[]): void {
   const names = projectIds.flatMap((projectId) => {
     const project = protectionOf(state, projectId) && state.of(projects).get(projectId);

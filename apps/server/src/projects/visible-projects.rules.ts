@@ -6,8 +6,8 @@ import { requireProject } from './project.rules';
 import { projects } from './projects.table';
 
 /**
- * The projects in which the caller has a role, or all for a system administrator. Ordered by id, from the first
- * one after `after`.
+ * Yields the projects where the caller has a role, or all projects for a system administrator, in ID order starting
+ * after `after`.
  */
 export function* visibleProjects(
   state: StateView,

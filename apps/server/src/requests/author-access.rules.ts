@@ -6,17 +6,17 @@ import { reject } from '../common/problems/rejected';
 import type { StateView } from '../consensus/state/state';
 import { requireAuthor } from './request.rules';
 
-// Authorship identifies a user, but grants no role: an API token may be limited to less than its user can do. The released
-// commands check only authorship and cannot change, so the service applies these rules before it proposes them.
+// Being an author grants no role: an API token may have less access than its user. The released commands check only
+// authorship and cannot change, so the service applies these rules before proposing.
 
 const isAuthor = (request: ChangeRequestEntity, { actorId }: Caller): boolean =>
   actorId !== null && authorsOf(request).has(actorId);
 
-/** An edit replaces all items, so it needs the roles for the current items as well as for the new ones. */
+/** An edit replaces all items, so it requires the roles for both the current and the new items. */
 export const mayEdit = (state: StateView, caller: Caller, request: ChangeRequestEntity): boolean =>
   isAuthor(request, caller) && mayMake(state, caller, placesOf(state, request));
 
-/** Authors can withdraw even after losing their role, except with a limited token. */
+/** Authors can withdraw even after losing their role, unless they use a restricted API token. */
 export function mayWithdraw(state: StateView, caller: Caller, request: ChangeRequestEntity): boolean {
   if (isAuthor(request, caller)) return !isNarrowed(caller) || mayEdit(state, caller, request);
   const asAdmin = placesOf(state, request).map(({ projectId }) => ({ projectId, role: 'admin' }) as const);

@@ -6,7 +6,10 @@ import type { ContextRequest } from '../common/http/request-context';
 import { reject, Rejected } from '../common/problems/rejected';
 import { RequestReader } from './request-reader';
 
-/** The state has only requests that wait. Whoever acts on one that is over is told so, instead of that there is none. */
+/**
+ * Closed change requests are not in the in-memory state. This turns `request-not-found` into `request-closed` for
+ * writes to one.
+ */
 @Injectable()
 export class ClosedRequests implements NestInterceptor {
   constructor(private readonly reader: RequestReader) {}
@@ -21,8 +24,8 @@ export class ClosedRequests implements NestInterceptor {
     const { requestId } = params;
     if (!(error instanceof Rejected) || error.code !== 'request-not-found' || typeof requestId !== 'string')
       throw error;
-    // Rejects for whoever sees none of its projects.
+    // Rejects as not found if the caller cannot see any of its projects.
     const { state } = await this.reader.get(requestId, context);
-    return reject('request-closed', `It is ${state}.`);
+    return reject('request-closed', `The change request is already closed (${state}).`);
   }
 }

@@ -6,8 +6,9 @@ import type { ConsensusService } from '../consensus/consensus.service';
 const codes: ReadonlySet<string> = new Set(['forbidden', 'request-not-found']);
 
 /**
- * Refuses those whom only `apply` can tell from others, such as the author of a request, before anything reaches the log: like
- * a guard, and like it not for good, because roles may change until then.
+ * Dry-runs a command to reject unauthorized callers before anything reaches the log. This covers checks that only
+ * `apply` can make, such as authorship. Like a guard's, the rejection is not stored, so a retry can succeed after a
+ * role change.
  */
 export function refuseEarly<Payload extends object, Result extends CommandResult>(
   consensus: ConsensusService,

@@ -8,7 +8,7 @@ const items = [
 ];
 const hidden = 'The reason concerns a project that you cannot see.';
 
-describe('a generated note of a change request', () => {
+describe('filterNote', () => {
   it.each([
     ['/items/0/content/port: must be at most 10, is 4711', hidden],
     ['/items/1/content/port: must be at most 10, is 11', '/items/1/content/port: must be at most 10, is 11'],
@@ -19,7 +19,7 @@ describe('a generated note of a change request', () => {
     ['Changed since, and left as it is: ledger, cart, It', 'Changed since, and left as it is: cart'],
     ['Changed since, and left as it is: ledger', null],
     ['A message of a later release about ledger', hidden],
-  ])('%j is %j for a member of one project, and whole for a member of both', (note, expected) => {
+  ])('turns %j into %j for a member of one project, and keeps it for a member of both', (note, expected) => {
     expect(filterNote(note, items, new Set(['shop']))).toBe(expected);
     expect(filterNote(note, items, new Set(['shop', 'billing']))).toBe(note);
   });

@@ -10,7 +10,7 @@ interface ItemName {
   readonly key: string;
 }
 
-/** The items that a change request had at a log index. */
+/** Selects the items that a change request had at a log index. */
 const itemsAt = `SELECT project_id AS "projectId", key FROM request_items WHERE index = (
     SELECT max(index) FROM request_events WHERE request_id = $1 AND index <= $2 AND type IN ('opened', 'edited')
   ) ORDER BY place`;
@@ -19,13 +19,13 @@ const hidden = 'The reason concerns a project that you cannot see.';
 const notExpired = 'Changed since, and left as it is: ';
 const itemError = /^\/items\/(\d+)/;
 const alreadyTemporary = /^(\S+) has a value that ends already/;
-/** Failures of the change request as a whole, such as missing approvals. */
+/** Matches failures of the change request as a whole, such as missing approvals. */
 const generalFailure = /^(It|Its|The token) /;
 
 /**
- * The note of an event as a reader of `visible` may see it. When a change request fails or expires, the server stores one
- * note for all of its projects, which may quote keys and values of any of them. Stored notes cannot change, so they are
- * filtered here.
+ * Filters an event's note for a caller who can see only some projects. When a change request fails or expires, the
+ * server stores one note for all of its projects, which may quote keys and values from any of them. Stored notes are
+ * immutable, so they are filtered on read.
  */
 export async function visibleNote(
   transaction: EntityManager,
@@ -40,11 +40,11 @@ export async function visibleNote(
   return filterNote(note, await transaction.query<ItemName[]>(itemsAt, [requestId, index]), visible);
 }
 
-/** Hides any note that it cannot attribute to a visible project. */
+/** Redacts any note that cannot be attributed to a visible project. */
 export function filterNote(note: string, items: readonly ItemName[], visible: ReadonlySet<string>): string | null {
   const hiddenItems = items.filter(({ projectId }) => !visible.has(projectId));
   if (hiddenItems.length === 0) return note;
-  // Notes name keys without their project, so a key that is also in a hidden project is ambiguous.
+  // Notes do not qualify keys with their project, so a key that also exists in a hidden project is ambiguous.
   const isVisibleKey = (key: string): boolean => hiddenItems.every((item) => item.key !== key);
   if (note.startsWith(notExpired)) {
     const keys = note.slice(notExpired.length).split(', ').filter(isVisibleKey);
@@ -63,7 +63,7 @@ export async function withVisibleProblem(
   visible: VisibleProjects,
 ): Promise<ClosedRequestEntity> {
   const { id: requestId, modIndex: index, state, problem: note } = request;
-  // A published one keeps the failure of an earlier attempt.
+  // A published change request keeps the error of an earlier failed attempt.
   const type = state === 'published' ? 'failed' : state;
   return { ...request, problem: await visibleNote(transaction, { requestId, index, type, note }, visible) };
 }

@@ -26,8 +26,8 @@ export class ProtectionsController {
   @Requires(projectRole('viewer'))
   @ApiOperation({
     operationId: 'getProtection',
-    summary: 'Get what a change needs',
-    description: 'With 0 approvals the project is not protected. Members of the project.',
+    summary: 'Get the protection settings of a project',
+    description: '`approvals` is 0 if the project is not protected. Requires the `viewer` role.',
   })
   @Reads(ProtectionDto, { problems: ['project-not-found'] })
   get(@Param('projectId') projectId: string): Protection {
@@ -38,9 +38,10 @@ export class ProtectionsController {
   @Executes(setProtection)
   @ApiOperation({
     operationId: 'setProtection',
-    summary: 'Protect the configs of a project',
+    summary: 'Protect a project',
     description:
-      'From then on they change only from approved requests. Project administrators; a weaker protection than before needs a system administrator.',
+      'Requires an approved change request for config changes in the project. Project admins can add or tighten ' +
+      'protection. Only system administrators can weaken it.',
   })
   @Writes(ProtectionDto, { problems: ['project-not-found', 'cluster-upgrading'] })
   async set(
@@ -59,8 +60,8 @@ export class ProtectionsController {
   @Executes(liftProtection)
   @ApiOperation({
     operationId: 'liftProtection',
-    summary: 'Lift the protection of a project',
-    description: 'Anybody with the role may change configs alone again. System administrators.',
+    summary: 'Remove the protection of a project',
+    description: 'Allows config changes without approval again. Available only to system administrators.',
   })
   @Writes(null, { status: 204, problems: ['project-not-found', 'cluster-upgrading'] })
   async lift(@Param('projectId') projectId: string, @Ctx() context: RequestContext): Promise<void> {

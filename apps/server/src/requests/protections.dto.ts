@@ -9,19 +9,28 @@ export class ProtectionDto {
     minimum: 0,
     maximum: 5,
     example: 1,
-    description: 'How many people besides the author have to approve a change; 0 without a protection.',
+    description:
+      'The number of approvals that a change needs from users other than its authors. 0 if the project is not protected.',
   })
   readonly approvals: number;
 
-  @ApiProperty({ type: 'integer', example: 24, description: 'For how long the last change can be undone alone.' })
+  @ApiProperty({
+    type: 'integer',
+    example: 24,
+    description: "The number of hours during which a config's last change can be undone without approval.",
+  })
   readonly undoHours: number;
 
-  @ApiProperty({ enum: emergencyRoles, example: 'admin', description: 'Who may change a config alone, saying why.' })
+  @ApiProperty({
+    enum: emergencyRoles,
+    example: 'admin',
+    description: 'The minimum role that can make emergency changes without approval.',
+  })
   readonly emergency: EmergencyRole;
 }
 
-const approvals = { message: 'must be a whole number from 1 to 5' };
-const hours = { message: 'must be a whole number of hours from 0 to 720' };
+const approvals = { message: 'must be an integer from 1 to 5' };
+const hours = { message: 'must be an integer number of hours from 0 to 720' };
 
 export class SetProtectionDto {
   @ApiProperty({ type: 'integer', minimum: 1, maximum: 5, example: 1 })

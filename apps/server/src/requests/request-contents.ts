@@ -16,7 +16,7 @@ export interface RequestContent {
 
 const editsOf = `SELECT DISTINCT index FROM request_events WHERE request_id = $1 AND type = 'edited'`;
 
-/** Reads what requests would change, which is stored only in PostgreSQL. */
+/** Reads the items of change requests, which are stored only in PostgreSQL. */
 @Injectable()
 export class RequestContents {
   constructor(
@@ -43,11 +43,11 @@ export class RequestContents {
   }
 }
 
-/** Of a promotion: which version of the parent's config the content comes from. */
+/** Converts a stored base version to a payload field: null in the row keeps the current one, and 0 clears it. */
 export const originOf = ({ baseVersion }: Pick<RequestItemEntity, 'baseVersion'>): MayHaveBase =>
   baseVersion === null ? {} : { baseVersion: baseVersion || null };
 
-/** The item as a changeset takes it. */
+/** Converts a stored item to a changeset item. */
 export function wantedOf(item: RequestItemEntity): WantedChange {
   const { projectId, key, operation, expectedVersion } = item;
   const [content, schemaId] = [new JsonText(item.content ?? 'null'), item.schemaId ?? ''];

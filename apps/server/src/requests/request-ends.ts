@@ -15,16 +15,16 @@ import { takeBack } from './taken-back';
 
 const timeoutMs = 30_000;
 const longestTitle = 200;
-/** Nobody made this change, so the history of a config says why it was made. */
-const endNote = 'The change before was for a limited time.';
+/** The revert has no author, so this note explains it in the config's history. */
+const endNote = 'The previous change was temporary and has expired.';
 
 interface Return {
   readonly item?: ChangesetItem;
-  /** Somebody has changed the same since, so it stays. */
+  /** True if a value was modified after publishing and is therefore not reverted. */
   readonly isKept: boolean;
 }
 
-/** Takes back, value by value, what a request changed until now. */
+/** Reverts the values of an expired temporary change, except those that were modified since. */
 @Injectable()
 export class RequestEnds {
   constructor(
@@ -43,7 +43,7 @@ export class RequestEnds {
       if (back.item) items.push(back.item);
       if (back.isKept) kept.push(item.key);
     }
-    const about = { title: shorten(`End: ${title}`, longestTitle), note: endNote, reverts: id };
+    const about = { title: shorten(`Expired: ${title}`, longestTitle), note: endNote, reverts: id };
     await this.consensus.executeAsSystem(endChanges, { changesetId: randomUUID(), ...about, items, ends: id, kept });
   }
 
@@ -59,7 +59,7 @@ export class RequestEnds {
       if (!own) return { isKept, item: { operation: 'create', ...checked, ...origin, expectedVersion: null } };
       return { isKept, item: { operation: 'update', ...checked, ...place, ...origin, namesSchema: true } };
     } catch (error) {
-      // The schema has changed so that the old value is not valid any more, or it is gone.
+      // The old value no longer matches the schema, or the schema was deleted.
       if (refusalIn(error).code === 'schema-changed') throw error;
       return { isKept: true };
     }

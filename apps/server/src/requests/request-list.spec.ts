@@ -7,7 +7,7 @@ import type { History } from '../consensus/history';
 import { RequestList } from './request-list';
 import { ListRequestsQuery } from './requests.dto';
 
-/** Thirty requests that wait, the last of which somebody has approved. */
+/** Opens 30 change requests and approves the oldest. */
 function aList() {
   const world = new RequestMachine({ approvals: 1 });
   const requests = Array.from({ length: 30 }, (_, n) =>
@@ -34,25 +34,28 @@ function aList() {
     asked.splice(0);
     const query = Object.assign(new ListRequestsQuery(), given);
     const { items, nextCursor } = await list.list(query, aContext('other'));
-    return { ids: items.map(({ id }) => id), nextCursor, looked: asked.flat().length };
+    return { ids: items.map(({ id }) => id), nextCursor, examined: asked.flat().length };
   };
   return page;
 }
 
-describe('a page of requests', () => {
-  it('looks only at those that it shows, and one more', async () => {
+describe('ChangeRequestList', () => {
+  it('examines only one change request more than the page size', async () => {
     const page = aList();
     const first = await page({ limit: 2 });
-    expect(first).toMatchObject({ ids: ['request-29', 'request-28'], looked: 3 });
+    expect(first).toMatchObject({ ids: ['request-29', 'request-28'], examined: 3 });
     const next = await page({ limit: 2, cursor: first.nextCursor ?? '' });
-    expect(next).toMatchObject({ ids: ['request-27', 'request-26'], looked: 3 });
-    expect(await page({ limit: 30 })).toMatchObject({ looked: 30, nextCursor: null });
+    expect(next).toMatchObject({ ids: ['request-27', 'request-26'], examined: 3 });
+    expect(await page({ limit: 30 })).toMatchObject({ examined: 30, nextCursor: null });
   });
 
-  it('finds few among many, and looks at none that cannot be in the state', async () => {
+  it('scans as far as a filter requires, and skips change requests whose stored state cannot match', async () => {
     const page = aList();
-    expect(await page({ limit: 2, state: 'approved' })).toEqual({ ids: ['request-0'], nextCursor: null, looked: 30 });
-    expect(await page({ limit: 2, state: 'failed' })).toEqual({ ids: [], nextCursor: null, looked: 0 });
-    expect(await page({ limit: 2, waitingFor: 'me' })).toMatchObject({ ids: ['request-29', 'request-28'], looked: 3 });
+    expect(await page({ limit: 2, state: 'approved' })).toEqual({ ids: ['request-0'], nextCursor: null, examined: 30 });
+    expect(await page({ limit: 2, state: 'failed' })).toEqual({ ids: [], nextCursor: null, examined: 0 });
+    expect(await page({ limit: 2, waitingFor: 'me' })).toMatchObject({
+      ids: ['request-29', 'request-28'],
+      examined: 3,
+    });
   });
 });

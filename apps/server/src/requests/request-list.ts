@@ -24,7 +24,7 @@ import type { Moment, RequestView } from './request-view';
 import { viewOfClosed, viewOfWaiting, waitsFor } from './request-view';
 import type { ListRequestsQuery } from './requests.dto';
 
-/** The newest closed requests of these projects, each project walked along its index. */
+/** Finds the newest closed change requests of the given projects, with one index scan per project. */
 const closedOfProjects = `SELECT DISTINCT newest.opened_index FROM unnest($1::text[]) AS project(id), LATERAL (
     SELECT e.opened_index FROM request_events e JOIN closed_requests c ON c.opened_index = e.opened_index
     WHERE e.project_id = project.id AND e.opened_index < $2 AND e.index >= c.content_index
@@ -34,7 +34,7 @@ const closedOfProjects = `SELECT DISTINCT newest.opened_index FROM unnest($1::te
 const closedOfAll = `SELECT opened_index FROM closed_requests
   WHERE opened_index < $1 AND ($3::text IS NULL OR state = $3) ORDER BY opened_index DESC LIMIT $2`;
 
-/** Which of these contents are for a config that has another version now, unless only secrets have new values since. */
+/** Finds the change requests that have an item whose config has changed since, ignoring secret rotations. */
 const behind = `SELECT DISTINCT i.index FROM request_items i
   LEFT JOIN configs c ON c.project_id = i.project_id AND c.key = i.key
   LEFT JOIN config_tombstones t ON t.project_id = i.project_id AND t.key = i.key
@@ -46,7 +46,7 @@ interface Listed {
   readonly view: RequestView;
 }
 
-/** The most requests that one step examines. The first step examines a page, each further one twice as many. */
+/** Upper limit per batch. Batches start at the page size and double until the page is full. */
 const mostAtOnce = 1_000;
 
 const newestFirst = (one: Pick<Listed, 'openedIndex'>, other: Pick<Listed, 'openedIndex'>): number =>
@@ -54,7 +54,9 @@ const newestFirst = (one: Pick<Listed, 'openedIndex'>, other: Pick<Listed, 'open
 
 const closedStates: ReadonlySet<string> = new Set(['published', 'ended', 'withdrawn']);
 
-/** Requests that wait are in the state, those that are over in PostgreSQL. Both are listed by when they were opened. */
+/**
+ * Lists change requests, newest first, merging active ones from the in-memory state with closed ones from PostgreSQL.
+ */
 @Injectable()
 export class RequestList {
   constructor(
@@ -95,7 +97,7 @@ export class RequestList {
     );
   }
 
-  /** The newest first, those that may be in the state. */
+  /** Returns the active change requests that could match the requested state, newest first. */
   async #waiting(
     projects: VisibleProjects,
     before: number,
@@ -118,8 +120,8 @@ export class RequestList {
   }
 
   /**
-   * What the page shows of them, and one more if there is a next page. No others are examined, unless the query leaves many
-   * out.
+   * Builds views until there is one more than the page size. It examines further change requests only if the filter
+   * rejects some.
    */
   async #listWaiting(
     transaction: EntityManager,

@@ -14,7 +14,7 @@ import { RequestReader } from './request-reader';
 
 const dueTimeoutMs = 30_000;
 
-/** Turns a request into the changeset that it is. `apply` decides whether that may be. */
+/** Applies a change request as a changeset. `apply` checks that it is ready to be published. */
 @Injectable()
 export class RequestPublisher {
   constructor(
@@ -34,7 +34,7 @@ export class RequestPublisher {
     return this.reader.get(id, context);
   }
 
-  /** As its author, whose role counts as it is now. */
+  /** Publishes a scheduled change on behalf of its author, with the author's current roles. */
   async publishDue(request: ChangeRequestEntity): Promise<void> {
     const commandId = randomUUID();
     await this.#write(request, true, {

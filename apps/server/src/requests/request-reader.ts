@@ -53,12 +53,12 @@ export interface RequestAnswer extends RequestView {
   readonly others?: readonly string[];
 }
 
-/** What the history has of a request. */
+/** The stored history of a change request. */
 interface Kept {
   readonly items: readonly RequestItemEntity[];
   readonly events: readonly RequestEventEntity[];
   readonly closed: ClosedRequestEntity | null;
-  /** The revisions that the items change. */
+  /** The revisions that the items replace. */
   readonly replaced: readonly ConfigRevisionEntity[];
 }
 
@@ -84,7 +84,7 @@ export class RequestReader {
     const { state } = this.consensus;
     const contentIndex = (kept.closed ?? waiting)?.contentIndex ?? 0;
     const isVisible = ({ projectId }: { readonly projectId: string }): boolean => visible?.has(projectId) ?? true;
-    // An edit may have removed projects, whose members must not see what came after it.
+    // An edit may have removed projects, whose members must not see later activity.
     const sinceLastEdit = kept.events.filter(({ index }) => index >= contentIndex);
     const projectIds = [...new Set(sinceLastEdit.map(({ projectId }) => projectId))];
     if (projectIds.length === 0) return reject('request-not-found');
@@ -118,7 +118,7 @@ export class RequestReader {
       const changes = await this.configHistory.changes(before?.content ?? null, content, budget.remaining);
       budget.spend([changes, new JsonText(content ?? 'null')]);
       const schema = schemaId === null ? undefined : state.of(schemas).get(schemaId);
-      // Nobody has to look at it again because a secret has a new value.
+      // A secret rotation does not make the item outdated.
       const currentVersion = isAsInVersion(state, item, expectedVersion) ? expectedVersion : lastVersionOf(state, item);
       shown.push({
         ...{ projectId, key, operation, expectedVersion, currentVersion },
@@ -133,7 +133,7 @@ export class RequestReader {
     return shown;
   }
 
-  /** What the configs and schemas of now would refuse. That approvals are missing is no error of an item. */
+  /** Validates the item against the current configs and schemas. Missing approvals do not count as item errors. */
   async #errorsOf(
     item: RequestItemEntity,
     place: number,
@@ -175,7 +175,7 @@ async function withVisibleNotes(transaction: EntityManager, kept: Kept, visible:
   return { ...kept, events, closed: kept.closed && (await withVisibleProblem(transaction, kept.closed, visible)) };
 }
 
-/** Nobody wrote an emergency down before it was made, so the revisions say what it changed. */
+/** An emergency change has no stored items, so they are reconstructed from the revisions that it created. */
 async function readEmergency(
   transaction: EntityManager,
   index: number,

@@ -6,7 +6,7 @@ import type { RequestEnds } from './request-ends';
 import type { RequestPublisher } from './request-publisher';
 import { RequestTimes } from './request-times';
 
-it('does what is due although an earlier request has to wait, and tries that again', async () => {
+it('processes later change requests when an earlier one fails, and retries the failed one', async () => {
   const rows = ['first', 'second'].map((id) => ({
     id,
     requestId: id,
@@ -25,7 +25,7 @@ it('does what is due although an earlier request has to wait, and tries that aga
   const end = async ({ id }: { readonly id: string }): Promise<void> => {
     ended.push(id);
     if (id === 'second') finish();
-    else throw new Error('somebody is changing it');
+    else throw new Error('concurrent modification');
   };
   const warn = jest.fn();
   const times = new RequestTimes(

@@ -17,12 +17,12 @@ import { RequestPublisher } from './request-publisher';
 const tokensEveryMs = 60_000;
 
 /**
- * Publishes requests at their time, and takes back what has come to its end. What is due is in the state, so a new leader goes on
- * where the last one stopped, and `apply` lets each happen once.
+ * Publishes scheduled changes and reverts expired temporary changes. Timers are part of the replicated state, so a new
+ * leader resumes where the previous one stopped, and `apply` ensures that each happens only once.
  */
 @Injectable()
 export class RequestTimes implements LeaderTask, OnModuleInit {
-  readonly name = 'publish and end requests';
+  readonly name = 'publish and expire change requests';
   #isRunning = false;
   #tokensAt = 0;
 
@@ -38,12 +38,14 @@ export class RequestTimes implements LeaderTask, OnModuleInit {
     this.tasks.register(this);
   }
 
-  /** Only begins it: contents of many megabytes take time, which the other tasks of the leader do not have. */
+  /** Starts the work without waiting for it, because large contents would delay the leader's other tasks. */
   async perform(): Promise<void> {
     if (this.#isRunning) return;
     this.#isRunning = true;
     void this.#carryOut()
-      .catch((error: unknown) => this.logger.warn({ err: error }, 'requests of revoked tokens have to wait'))
+      .catch((error: unknown) =>
+        this.logger.warn({ err: error }, 'failed to withdraw change requests of revoked API tokens; will retry'),
+      )
       .finally(() => (this.#isRunning = false));
   }
 
@@ -55,10 +57,10 @@ export class RequestTimes implements LeaderTask, OnModuleInit {
       const request = this.consensus.state.of(changeRequests).get(requestId);
       if (request) due.push(request);
     }
-    // One that has to wait holds up no other.
+    // One failure must not block the others.
     for (const request of due)
       await this.#settle(request).catch((error: unknown) =>
-        this.logger.warn({ err: error, request: request.id }, 'a request that is due has to wait'),
+        this.logger.warn({ err: error, request: request.id }, 'failed to process a due change request; will retry'),
       );
     await this.#withdrawRevoked();
   }
@@ -81,7 +83,8 @@ export class RequestTimes implements LeaderTask, OnModuleInit {
     const left = [...state.of(changeRequests).all()].filter(
       ({ tokenId, state: held }) => held !== 'published' && tokenId !== null && !state.of(tokens).get(tokenId),
     );
-    for (const request of left) await this.#stop(request, 'withdrawn', 'The token that left it was revoked.');
+    for (const request of left)
+      await this.#stop(request, 'withdrawn', 'The API token that opened this change request was revoked.');
   }
 
   async #stop({ id: requestId, hash }: ChangeRequestEntity, as: StopRequest['as'], problem: string): Promise<void> {
@@ -89,7 +92,10 @@ export class RequestTimes implements LeaderTask, OnModuleInit {
   }
 }
 
-/** What another attempt would not change; undefined for a busy cluster, or one whose clock is not there yet. */
+/**
+ * Returns the message of a permanent failure, or undefined if a retry may succeed, for example if the cluster is busy
+ * or its clock is behind.
+ */
 function lastingProblem(error: unknown): string | undefined {
   if (!(error instanceof Rejected) || error.code === 'schema-changed') return undefined;
   const { detail, errors, retryAfterSeconds } = error.detail;

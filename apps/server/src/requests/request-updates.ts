@@ -13,7 +13,7 @@ import { ErrorList } from '../common/problems/input-errors';
 import { originOf, wantedOf } from './request-contents';
 import type { RequestItemEntity } from './request-item.entity';
 
-/** Lays the changes of a request over what the configs are now. */
+/** Rebases the items of a change request onto the current versions of their configs. */
 @Injectable()
 export class RequestUpdates {
   constructor(
@@ -22,7 +22,7 @@ export class RequestUpdates {
     private readonly texts: TextMerge,
   ) {}
 
-  /** Rejects with every place that somebody else has changed too: only a person can decide there. */
+  /** Rejects with every value that another user has also changed, because those conflicts need a manual edit. */
   async items(items: readonly RequestItemEntity[], context: RequestContext): Promise<readonly WantedChange[]> {
     const errors = new ErrorList();
     const updated: WantedChange[] = [];
@@ -33,11 +33,12 @@ export class RequestUpdates {
       else if (change) updated.push(change as WantedChange);
     }
     if (!errors.isEmpty) reject('version-conflict', { errors: errors.toArray() });
-    if (updated.length === 0) reject('request-not-ready', 'All that it would change is there already: withdraw it.');
+    if (updated.length === 0)
+      reject('request-not-ready', 'All of its changes have already been made. Withdraw the change request.');
     return updated;
   }
 
-  /** Undefined if the config is already what the item would make of it. */
+  /** Returns undefined if the config already contains the item's change. */
   async #update(
     item: RequestItemEntity,
     context: RequestContext,
@@ -45,13 +46,13 @@ export class RequestUpdates {
     const { projectId, key, content, expectedVersion } = item;
     const held = this.consensus.state.of(configs).get(projectId, key);
     if (!held && content === null) return undefined;
-    const theirs = held ? 'was changed since, and this would delete it' : 'was deleted since';
-    if (!held || content === null) return [{ message: `${key} ${theirs}: edit the request` }];
+    const theirs = held ? 'has changed since, and this change request would delete it' : 'has been deleted since';
+    if (!held || content === null) return [{ message: `${key} ${theirs}; edit the change request` }];
     const base = expectedVersion === 0 ? null : await this.#base(item, context);
     const { content: merged, kept } = await this.texts.merge({ base, parent: held.content, own: content });
     if (kept.length > 0)
       return kept.map(({ pointer }) => ({
-        message: `${shorten(key + pointer, 180)} was changed by somebody else too: edit the request`,
+        message: `${shorten(key + pointer, 180)} was also changed by someone else; edit the change request`,
       }));
     if (merged === null || merged === held.content) return undefined;
     const place = { projectId, key, ...originOf(item) };

@@ -26,7 +26,7 @@ interface Person {
 
 export type RequestAction = 'approve' | 'reject' | 'edit' | 'withdraw' | 'update' | 'publish' | 'seen';
 
-/** A request as the API shows it in a list. */
+/** A change request as returned in API lists. */
 export interface RequestView {
   readonly id: string;
   readonly title: string;
@@ -81,9 +81,9 @@ export function viewOfClosed(
 
 export interface Moment {
   readonly now: string;
-  /** Whether a config was changed since. */
+  /** Whether any of its configs has changed since it was written. */
   readonly isBehind: boolean;
-  /** The projects that the reader may see. */
+  /** The projects that the caller can see. */
   readonly visible: VisibleProjects;
 }
 
@@ -96,7 +96,7 @@ export function viewOfWaiting(
   const places = placesOf(state, request);
   const projectIds = places.flatMap(({ projectId }) => ((visible?.has(projectId) ?? true) ? projectId : []));
   const needed = approvalsNeeded(state, places);
-  // Whoever could not make the change any more does not count.
+  // Approvers who have lost their role do not count.
   const given = validApprovals(state, request);
   const isApproved = request.state === 'open' && given.length >= needed;
   const obstacle = obstacleOf(state, request, { now, isBehind }, needed - given.length);
@@ -112,7 +112,7 @@ export function viewOfWaiting(
   };
 }
 
-/** Why it cannot be published now. */
+/** Returns the reason why the change request cannot be published now, or null. */
 function obstacleOf(
   stateView: StateView,
   request: ChangeRequestEntity,
@@ -121,13 +121,13 @@ function obstacleOf(
 ): string | null {
   const { state, problem, publishAt, until } = request;
   if (state === 'published') return null;
-  if (state === 'rejected') return problem === null ? 'It was rejected.' : `It was rejected: ${problem}`;
+  if (state === 'rejected') return problem === null ? 'This change request was rejected.' : `Rejected: ${problem}`;
   const gone = withoutAuthor(stateView, request);
   if (gone !== undefined) return gone;
-  if (isBehind) return 'A config was changed since this was written: bring it up to date.';
+  if (isBehind) return 'A config has changed since this change request was written. Update it before publishing.';
   if (missing > 0) return missing === 1 ? 'One more approval is needed.' : `${missing} more approvals are needed.`;
-  if (until !== null && until <= now) return 'Its end has passed: choose another time.';
-  return publishAt !== null && publishAt > now ? `It waits until ${publishAt}.` : null;
+  if (until !== null && until <= now) return 'The expiry time has passed. Choose a new one.';
+  return publishAt !== null && publishAt > now ? `Scheduled for ${publishAt}.` : null;
 }
 
 function actionsOf(
@@ -156,7 +156,7 @@ function actionsOf(
   return actions.flatMap(([action, isPossible]) => (isPossible ? action : []));
 }
 
-/** Whether the reader is the one who has to do something next. */
+/** Returns whether the change request is waiting for an action by the caller. */
 export const waitsFor = (reader: Caller, { actions, state, createdBy }: RequestView): boolean =>
   actions.some((action) => action === 'approve' || action === 'seen') ||
   (createdBy === reader.actorId &&

@@ -14,7 +14,10 @@ import { NamedSchemaDto, previousSchemaProperty, schemaProperty } from '../schem
 const projectId = { example: '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90' };
 const userId = { example: '0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11' };
 export const moment = { type: String, format: 'date-time', example: '2026-01-31T09:00:00+01:00' };
-export const hash = { pattern: '^[0-9a-f]{64}$', description: 'Of all that an approval is for. Any edit changes it.' };
+export const hash = {
+  pattern: '^[0-9a-f]{64}$',
+  description: 'A hash of everything that an approval covers. Any edit changes it.',
+};
 
 export const requestStates = [
   ...(['open', 'approved', 'rejected', 'failed', 'published', 'ended', 'withdrawn'] as const),
@@ -30,7 +33,10 @@ export class PersonDto {
 }
 
 export class RequestDto {
-  @ApiProperty({ example: '3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2', description: 'Also that of the changeset.' })
+  @ApiProperty({
+    example: '3f0b3c0e-2a35-4c5e-8b3c-64f6f1a5d0d2',
+    description: 'The ID of the change request, and of its changeset once published.',
+  })
   readonly id: string;
 
   @ApiProperty({ ...nameSchema, example: 'Raise the limit' })
@@ -42,7 +48,11 @@ export class RequestDto {
   @ApiProperty({ ...hash, example: 'e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855' })
   readonly hash: string;
 
-  @ApiProperty({ type: [String], example: [projectId.example], description: 'Those that you may see.' })
+  @ApiProperty({
+    type: [String],
+    example: [projectId.example],
+    description: 'The affected projects that you can access.',
+  })
   readonly projectIds: readonly string[];
 
   @ApiProperty({
@@ -51,10 +61,10 @@ export class RequestDto {
   })
   readonly authors: readonly PersonDto[];
 
-  @ApiProperty({ type: [PersonDto], description: 'Who has approved it as it is.' })
+  @ApiProperty({ type: [PersonDto], description: 'The users who have approved the current version.' })
   readonly approvals: readonly PersonDto[];
 
-  @ApiProperty({ type: 'integer', example: 1, description: 'How many approvals it needs.' })
+  @ApiProperty({ type: 'integer', example: 1, description: 'The number of approvals required.' })
   readonly approvalsNeeded: number;
 
   @ApiProperty({ ...moment, nullable: true })
@@ -66,16 +76,29 @@ export class RequestDto {
   @ApiProperty({ type: String, nullable: true, example: 'Europe/Berlin' })
   readonly timeZone: string | null;
 
-  @ApiProperty({ type: String, nullable: true, example: null, description: 'Why it was made without approval.' })
+  @ApiProperty({
+    type: String,
+    nullable: true,
+    example: null,
+    description: 'The reason for bypassing approval, if this is an emergency change.',
+  })
   readonly emergency: string | null;
 
-  @ApiProperty({ type: String, nullable: true, example: null, description: 'Why it cannot be published now.' })
+  @ApiProperty({
+    type: String,
+    nullable: true,
+    example: null,
+    description: 'The reason why the change request cannot be published now.',
+  })
   readonly problem: string | null;
 
-  @ApiProperty({ example: false, description: 'A config was changed since: `update` brings it up to date.' })
+  @ApiProperty({
+    example: false,
+    description: 'Whether a config has changed since the change request was written. Use `update` to rebase it.',
+  })
   readonly isBehind: boolean;
 
-  @ApiProperty({ example: true, description: 'False for an emergency at which nobody else has looked yet.' })
+  @ApiProperty({ example: true, description: 'False for an emergency change that has not been acknowledged yet.' })
   readonly isSeen: boolean;
 
   @ApiProperty({ format: 'date-time', example: '2026-01-31T12:00:00.000Z' })
@@ -90,7 +113,7 @@ export class RequestDto {
   @ApiProperty({
     type: [String],
     enum: ['approve', 'reject', 'edit', 'withdraw', 'update', 'publish', 'seen'],
-    description: 'What you can do with it now.',
+    description: 'The actions currently available to you.',
   })
   readonly actions: readonly string[];
 }
@@ -105,13 +128,17 @@ export class RequestItemDto {
   @ApiProperty({ enum: ['create', 'update', 'rollback', 'delete'], example: 'update' })
   readonly operation: RevisionOperation;
 
-  @ApiProperty({ ...version, minimum: 0, description: 'The version that it changes; 0 when there was none.' })
+  @ApiProperty({
+    ...version,
+    minimum: 0,
+    description: 'The version that the item is based on, or 0 if the config did not exist.',
+  })
   readonly expectedVersion: number;
 
   @ApiProperty({
     ...version,
     minimum: 0,
-    description: 'The version now. One that only has a new value of a secret does not count.',
+    description: 'The current version of the config, ignoring versions created by secret rotations.',
   })
   readonly currentVersion: number;
 
@@ -121,13 +148,16 @@ export class RequestItemDto {
   @ApiProperty(schemaProperty)
   readonly schema: NamedSchemaDto | null;
 
-  @AnyJson({ ...configContent, description: 'What the config would be; null for a deletion.' })
+  @AnyJson({ ...configContent, description: 'The proposed content, or null for a deletion.' })
   readonly content: JsonValue;
 
-  @ApiProperty({ type: [ChangeDto], description: 'Compared with the version that it changes.' })
+  @ApiProperty({ type: [ChangeDto], description: 'The diff against `expectedVersion`.' })
   readonly changes: readonly ChangeDto[];
 
-  @ApiProperty({ type: [InputErrorDto], description: 'Why it could not be done now; empty when it could.' })
+  @ApiProperty({
+    type: [InputErrorDto],
+    description: 'The reasons why the item cannot currently be applied. Empty if it is valid.',
+  })
   readonly errors: readonly InputErrorDto[];
 }
 
@@ -147,23 +177,24 @@ export class RequestEventDto {
   @ApiProperty(nameProperty)
   readonly actorName: string | null;
 
-  @ApiProperty({ type: String, nullable: true, example: 'Looks right.' })
+  @ApiProperty({ type: String, nullable: true, example: 'Looks good.' })
   readonly note: string | null;
 }
 
 export class RequestWithChangesDto extends RequestDto {
-  @ApiProperty({ type: String, nullable: true, example: 'The provider moves on Monday.' })
+  @ApiProperty({ type: String, nullable: true, example: 'Switch to the new payment provider.' })
   readonly note: string | null;
 
-  @ApiProperty({ type: [RequestItemDto], description: 'Those in projects that you may see.' })
+  @ApiProperty({ type: [RequestItemDto], description: 'The items in projects that you can access.' })
   readonly items: readonly RequestItemDto[];
 
-  @ApiProperty({ type: [RequestEventDto], description: 'What happened to it, oldest first.' })
+  @ApiProperty({ type: [RequestEventDto], description: 'The history of the change request, oldest first.' })
   readonly events: readonly RequestEventDto[];
 
   @ApiPropertyOptional({
     type: [String],
-    description: 'What took more than one changeset: the ids of the requests with the rest.',
+    description:
+      'If the changes did not fit in one change request, the IDs of the change requests that contain the rest.',
   })
   readonly others?: readonly string[];
 }

@@ -6,8 +6,8 @@ import { editRequest } from './commands/edit-request.command';
 import { rejectRequest } from './commands/reject-request.command';
 import { stopRequest } from './commands/stop-request.command';
 
-describe('a request', () => {
-  it('keeps its authors through edits, so none of them approves what they wrote', () => {
+describe('a change request', () => {
+  it('keeps its authors across edits, so that none of them can approve it', () => {
     const requests = new RequestMachine({ approvals: 1 });
     const shared = requests.wanted('r', [requests.change('a', '2')], { authors: ['other'] });
     requests.open(shared);
@@ -18,7 +18,7 @@ describe('a request', () => {
     expect(toldBy(requests.approve(own, 'third'))).toBe('applied');
   });
 
-  it('takes the place of the open one that its author left from the same source, and of no other', () => {
+  it("replaces only its author's open change requests from the same source", () => {
     const requests = new RequestMachine({ approvals: 1 });
     const from = (id: string, source: string | null) => requests.wanted(id, [requests.change('a', id)], { source });
     requests.open(from('1', 'main'));
@@ -30,7 +30,7 @@ describe('a request', () => {
     expect(held.sort()).toEqual(['2', '3', '4', '5']);
   });
 
-  it('stays rejected when the node finds at the same time that it cannot be published', () => {
+  it('stays rejected if the scheduler concurrently fails to publish it', () => {
     const requests = new RequestMachine({ approvals: 1 });
     const request = requests.wanted('r', [requests.change('a', '2')]);
     requests.open(request);
@@ -41,7 +41,7 @@ describe('a request', () => {
     expect(toldBy(requests.approve(request, 'third'))).toContain('It was rejected');
   });
 
-  it('finds room among others, or is refused', () => {
+  it('is rejected once the project has reached its limit of change requests', () => {
     const requests = new RequestMachine();
     const open = (id: number, key: string) => requests.open(requests.wanted(`r${id}`, [requests.change(key, '2')]));
     for (let id = 1; id <= mostRequests; id++) expect(open(id, 'a').status).toBe('applied');

@@ -19,25 +19,25 @@ import { requestItems } from './requests.table';
 
 export interface WantedRequest extends RequestedChange {
   readonly requestId: string;
-  /** In which the times were meant, such as Europe/Berlin. */
+  /** The time zone in which the times were entered, such as Europe/Berlin. */
   readonly timeZone: string | null;
-  /** Ids of users whose work this brings, besides whoever leaves it. */
+  /** The user IDs of co-authors, in addition to the user who opens the change request. */
   readonly authors: readonly string[];
-  /** What it comes from, such as a branch: it takes the place of an open request from there. */
+  /** The origin, such as a Git branch. A new change request replaces the author's open one from the same source. */
   readonly source: string | null;
 }
 
-/** Kept in the window of outcomes, so it has no more than an audit record needs. */
+/** Stored with the command's outcome for retries, so it holds only what the audit record needs. */
 export interface RequestResult {
   readonly id: string;
   readonly title: string;
-  /** Null when it changes several projects. */
+  /** Null if the change request affects several projects. */
   readonly projectId: string | null;
 }
 
 type RequestedItem = RequestedChange['items'][number];
 
-/** The role that the caller would need to make the change alone. */
+/** Returns the role needed to make this change directly. */
 function roleFor(state: StateView, item: RequestedItem): RoleName {
   const held = state.of(configs).get(item.projectId, item.key);
   const movesSchema = item.operation === 'update' && held !== undefined && held.schemaId !== item.schemaId;
@@ -54,7 +54,7 @@ function placesIn(state: StateView, items: readonly RequestedItem[]): readonly [
   return first ? [first, ...others] : reject('validation-failed', 'A request changes at least one config.');
 }
 
-/** What an open request and an edited one have in common. */
+/** Validates and stores a change request. Shared by opening and editing. */
 export function writeRequest(
   state: WritableState,
   { requestId: id, authors, source, ...wanted }: WantedRequest,
@@ -76,7 +76,7 @@ export function writeRequest(
     tokenId: context.token?.tokenId ?? null,
   };
   const about = { id, projectId, role, title, hash: hashOfRequest(wanted), state: 'open' } as const;
-  // Authors stay authors: else one of them could edit it without a name, and approve that.
+  // Authors are never removed. Otherwise one of them could edit themselves out and then approve their own change.
   const writers = new Set([...authors, ...(held ? authorsOf(held) : [])]);
   writers.delete(createdBy ?? '');
   const people = { approvals: '', authors: toText(writers), tokenId, source, emergency: null, problem: null };
@@ -106,7 +106,7 @@ function requireRoom(state: StateView, projectId: string): void {
   if (held >= mostRequests) reject('too-many-requests', `At most ${mostRequests} requests wait in a project.`);
 }
 
-/** Of a request that is neither published nor closed. Rejects if it is not the one that the caller has read. */
+/** Rejects if the change request is already published, or has been edited since the caller read it. */
 export function requireSameRequest(request: ChangeRequestEntity, hash: string): void {
   if (request.state === 'published') reject('request-closed', 'It is published.');
   if (request.hash !== hash) reject('request-changed');

@@ -62,8 +62,8 @@ export class RequestsController {
   @Requires(anyUser)
   @ApiOperation({
     operationId: 'listRequests',
-    summary: 'List requests',
-    description: 'Newest first: those that change a project which you can see.',
+    summary: 'List change requests',
+    description: 'Returns change requests that affect projects you can access, newest first.',
   })
   @Reads(PageOf(RequestDto), { list: true, problems: ['project-not-found', 'cluster-upgrading'] })
   list(@Query() query: ListRequestsQuery, @Ctx() context: RequestContext) {
@@ -77,9 +77,10 @@ export class RequestsController {
   @CreatedAt(({ id }: RequestWithChangesDto) => `/v1/requests/${id}`)
   @ApiOperation({
     operationId: 'openRequest',
-    summary: 'Ask for a change',
+    summary: 'Open a change request',
     description:
-      'A changeset that waits for approvals, for a time, or both. What waits for nothing is published at once. Needs the role for each change, as if you made it alone.',
+      'A change request is a changeset that waits for approval, a scheduled time, or both. If it needs neither, ' +
+      'it is published immediately. Requires the same roles as making the changes directly.',
   })
   @Writes(RequestWithChangesDto, { status: 201, takesIfMatch: false, problems: writingItems })
   open(@Body() dto: CreateRequestDto, @Ctx() context: RequestContext) {
@@ -91,8 +92,10 @@ export class RequestsController {
   @Requires(anyUser)
   @ApiOperation({
     operationId: 'getRequest',
-    summary: 'Get a request',
-    description: 'With what each item changes, what happened to it, and why it cannot be published, if so.',
+    summary: 'Get a change request',
+    description:
+      'Returns the change request with the diff of each item, its history, and the reason why it cannot be ' +
+      'published yet, if any.',
   })
   @Reads(RequestWithChangesDto, { problems: ['request-not-found', 'cluster-upgrading'] })
   get(@Param('requestId') id: string, @Ctx() context: RequestContext) {
@@ -104,9 +107,11 @@ export class RequestsController {
   @Executes(editRequest)
   @ApiOperation({
     operationId: 'editRequest',
-    summary: 'Change a request',
+    summary: 'Edit a change request',
     description:
-      'Another content, time or title. All approvals are void, and a rejected request is open again. For its authors, if they could make all of its changes. At most 100 edits.',
+      'Replaces the items, schedule or title. This clears all approvals and reopens a rejected change request. ' +
+      'Available to its authors, if they have the roles for all of its changes. A change request can be edited ' +
+      'at most 100 times.',
   })
   @Writes(RequestWithChangesDto, { takesIfMatch: false, problems: [...ofRequest, ...writingItems, 'too-many-edits'] })
   edit(@Param('requestId') id: string, @Body() dto: EditRequestDto, @Ctx() context: RequestContext) {
@@ -118,8 +123,10 @@ export class RequestsController {
   @Executes(approveRequest)
   @ApiOperation({
     operationId: 'approveRequest',
-    summary: 'Approve a request',
-    description: 'As you have read it: `hash` names that. Whoever could make the change alone, except for its authors.',
+    summary: 'Approve a change request',
+    description:
+      'Approves the version identified by `hash`. Requires the same roles as making the changes directly. Authors ' +
+      'cannot approve their own change request.',
   })
   @Writes(RequestWithChangesDto, { takesIfMatch: false, problems: ofRequest })
   approve(@Param('requestId') id: string, @Body() dto: DecideRequestDto, @Ctx() context: RequestContext) {
@@ -131,8 +138,10 @@ export class RequestsController {
   @Executes(rejectRequest)
   @ApiOperation({
     operationId: 'rejectRequest',
-    summary: 'Reject a request',
-    description: 'Its author reads the note, and can edit it. Whoever could make the change alone.',
+    summary: 'Reject a change request',
+    description:
+      'The author sees the note and can edit the change request to reopen it. Requires the same roles as making ' +
+      'the changes directly.',
   })
   @Writes(RequestWithChangesDto, { takesIfMatch: false, problems: ofRequest })
   reject(@Param('requestId') id: string, @Body() dto: DecideRequestDto, @Ctx() context: RequestContext) {
@@ -146,9 +155,10 @@ export class RequestsController {
   @TakesOptionalBody(WithdrawRequestDto)
   @ApiOperation({
     operationId: 'withdrawRequest',
-    summary: 'Withdraw a request',
+    summary: 'Withdraw a change request',
     description:
-      'For its authors, and administrators of all its projects. A limited API token must be able to make all of its changes.',
+      'Available to its authors and to admins of all affected projects. A restricted API token must have the ' +
+      'roles for all of its changes.',
   })
   @Writes(RequestWithChangesDto, { takesIfMatch: false, problems: ofRequest })
   withdraw(
@@ -165,9 +175,10 @@ export class RequestsController {
   @Executes(editRequest)
   @ApiOperation({
     operationId: 'updateRequest',
-    summary: 'Bring a request up to date',
+    summary: 'Update an outdated change request',
     description:
-      'Lays its changes over what the configs are now. It needs new approvals. Refused with `version-conflict` where somebody else has changed the same value. Its authors.',
+      'Rebases the changes onto the current versions of their configs, which clears all approvals. Fails with ' +
+      '`version-conflict` if another user changed the same value. Available to its authors.',
   })
   @Writes(RequestWithChangesDto, { takesIfMatch: false, problems: [...ofRequest, ...writingItems, 'too-many-edits'] })
   update(@Param('requestId') id: string, @Body() dto: DecideRequestDto, @Ctx() context: RequestContext) {
@@ -180,9 +191,10 @@ export class RequestsController {
   @Executes(openRequest)
   @ApiOperation({
     operationId: 'publishRequest',
-    summary: 'Publish a request',
+    summary: 'Publish a change request',
     description:
-      'When it has its approvals, and its time has come. Readers see all of it at once. Whoever could make the change alone.',
+      'Applies the changes atomically. The change request must have all required approvals, and its scheduled ' +
+      'time, if any, must have passed. Requires the same roles as making the changes directly.',
   })
   @Writes(RequestWithChangesDto, { takesIfMatch: false, problems: [...ofRequest, ...writingItems] })
   publish(@Param('requestId') id: string, @Body() dto: DecideRequestDto, @Ctx() context: RequestContext) {
@@ -195,8 +207,8 @@ export class RequestsController {
   @TakesOptionalBody(ConfirmRequestDto)
   @ApiOperation({
     operationId: 'confirmEmergency',
-    summary: 'Confirm that you looked at an emergency',
-    description: 'A change without approval stays in the list until somebody else has done this. Editors.',
+    summary: 'Acknowledge an emergency change',
+    description: 'An emergency change stays flagged until another user acknowledges it. Requires the `editor` role.',
   })
   @Writes(RequestWithChangesDto, { takesIfMatch: false, problems: ofRequest })
   seen(@Param('requestId') id: string, @OptionalBody(ConfirmRequestDto) dto: object, @Ctx() context: RequestContext) {

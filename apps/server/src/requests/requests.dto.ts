@@ -22,24 +22,35 @@ import { hash, moment, requestStates } from './request.dto';
 const projectId = { example: '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90' };
 
 export class RequestedPromotionDto {
-  @ApiProperty({ ...projectId, description: 'The environment that gets the configs.' })
+  @ApiProperty({ ...projectId, description: 'The ID of the environment to promote to.' })
   readonly projectId: string;
 
-  @ApiPropertyOptional({ example: 'staging', description: 'As in a promotion.' })
+  @ApiPropertyOptional({
+    example: 'staging',
+    description: 'The sibling environment to promote from. Defaults to the base project.',
+  })
   readonly from?: string;
 
-  @ApiPropertyOptional({ type: [String], description: 'As in a promotion.' })
+  @ApiPropertyOptional({ type: [String], description: 'The keys to promote. Defaults to all configs.' })
   readonly keys?: readonly string[];
 }
 
 export class RequestTimesDto {
-  @ApiPropertyOptional({ ...moment, nullable: true, description: 'When it is published, once it is approved.' })
+  @ApiPropertyOptional({
+    ...moment,
+    nullable: true,
+    description: 'Schedules the change to be published at this time, provided that it is approved by then.',
+  })
   @IsOptional()
   @IsString()
   @MaxLength(64)
   readonly publishAt?: string | null;
 
-  @ApiPropertyOptional({ ...moment, nullable: true, description: 'When what it changed is taken back.' })
+  @ApiPropertyOptional({
+    ...moment,
+    nullable: true,
+    description: 'Makes the change temporary. It is reverted at this time.',
+  })
   @IsOptional()
   @IsString()
   @MaxLength(64)
@@ -49,7 +60,7 @@ export class RequestTimesDto {
     type: String,
     nullable: true,
     example: 'Europe/Berlin',
-    description: 'In which people meant the times. Shown beside them.',
+    description: 'The IANA time zone in which the times were entered. Used only for display.',
   })
   @IsOptional()
   @IsString()
@@ -59,7 +70,10 @@ export class RequestTimesDto {
 
 const maxAuthors = 100;
 
-/** Skips a list that is too long, which `ArrayMaxSize` rejects: checking 100,000 addresses would block for seconds. */
+/**
+ * Skips oversized lists, which `ArrayMaxSize` rejects anyway: validating 100,000 addresses would block the event loop
+ * for seconds.
+ */
 const AreEmails = () =>
   ValidateBy(
     {
@@ -69,7 +83,7 @@ const AreEmails = () =>
           !Array.isArray(list) || list.length > maxAuthors || list.every((one) => isEmail(one)),
       },
     },
-    { message: 'must be e-mail addresses' },
+    { message: 'must contain only email addresses' },
   );
 
 export class CreateRequestDto extends RequestTimesDto {
@@ -84,13 +98,16 @@ export class CreateRequestDto extends RequestTimesDto {
     type: [ChangesetItemRequestDto],
     minItems: 1,
     maxItems: 200,
-    description: 'What it changes, as in a changeset. Either this or `promotion`.',
+    description: 'The changes, in the same format as a changeset. Specify either `items` or `promotion`.',
   })
   @IsOptional()
   @IsArray()
   readonly items?: readonly unknown[];
 
-  @ApiPropertyOptional({ type: RequestedPromotionDto, description: 'What a promotion would change now.' })
+  @ApiPropertyOptional({
+    type: RequestedPromotionDto,
+    description: 'Uses the changes that this promotion would currently make.',
+  })
   @IsOptional()
   readonly promotion?: object;
 
@@ -98,7 +115,7 @@ export class CreateRequestDto extends RequestTimesDto {
     type: [String],
     example: ['ada@example.com'],
     description:
-      'E-mail addresses of people whose work this brings, such as the authors of commits. Like you, they cannot approve it.',
+      'The email addresses of co-authors, such as commit authors. Like you, they cannot approve the change request.',
   })
   @IsOptional()
   @IsArray()
@@ -110,7 +127,8 @@ export class CreateRequestDto extends RequestTimesDto {
     maxLength: 200,
     example: 'git main',
     description:
-      'What it comes from. Your open request from the same source is withdrawn, because this one replaces it.',
+      'Identifies the origin, such as a Git branch. Any open change request of yours with the same source is ' +
+      'withdrawn and replaced by this one.',
   })
   @IsOptional()
   @IsString()
@@ -123,7 +141,7 @@ export class EditRequestDto extends CreateRequestDto {}
 const IsHash = () =>
   applyDecorators(
     IsString(),
-    Matches(/^[0-9a-f]{64}$/, { message: 'must be the "hash" of the request that you have read' }),
+    Matches(/^[0-9a-f]{64}$/, { message: 'must be the "hash" of the change request that you reviewed' }),
   );
 
 export class DecideRequestDto {
@@ -141,20 +159,23 @@ export class ConfirmRequestDto {
 }
 
 export class WithdrawRequestDto extends ConfirmRequestDto {
-  @ApiPropertyOptional({ ...hash, description: 'Refused if the request was edited since you have read this.' })
+  @ApiPropertyOptional({
+    ...hash,
+    description: 'If set, the request fails when the change request has been edited since you read this hash.',
+  })
   @IsOptional()
   @IsHash()
   readonly hash?: string;
 }
 
 export class ListRequestsQuery extends PageQuery {
-  @ApiPropertyOptional({ description: 'Only those that change a config of this project.' })
+  @ApiPropertyOptional({ description: 'Only return change requests that affect this project.' })
   @IsOptional()
   @IsString()
   @MaxLength(200)
   readonly projectId?: string;
 
-  @ApiPropertyOptional({ enum: requestStates, description: 'Only those in this state.' })
+  @ApiPropertyOptional({ enum: requestStates, description: 'Only return change requests in this state.' })
   @IsOptional()
   @IsIn(requestStates)
   readonly state?: ShownState;
@@ -162,7 +183,8 @@ export class ListRequestsQuery extends PageQuery {
   @ApiPropertyOptional({
     enum: ['me'],
     description:
-      'Only those that you can approve or confirm, and your own that were rejected, could not be published, or can be.',
+      'Only return change requests that need your action: those you can approve or acknowledge, and your own ' +
+      'that were rejected, failed, are outdated or are ready to publish.',
   })
   @IsOptional()
   @IsIn(['me'])

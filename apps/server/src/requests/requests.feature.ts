@@ -18,6 +18,6 @@ export const requestsFeature: Feature = {
     ...[confirmEmergency, setProtection, liftProtection],
   ],
   subjects: { request: (state, id) => state.of(changeRequests).get(id)?.title },
-  tags: { Requests: 'Changes that wait: for a second person, for a time, or until their end.' },
+  tags: { Requests: 'Change requests: changes that need approval, are scheduled, or are temporary.' },
   module: async () => (await import('./requests.module.js')).RequestsModule,
 };

@@ -55,7 +55,7 @@ export class RequestsService {
     return this.#answer(await this.openAll(about, pieces, context), context);
   }
 
-  /** Opens a request for each list, because a changeset takes no more. Returns their ids. */
+  /** Opens one change request per batch, because each is limited to the size of a changeset. Returns their IDs. */
   async openAll(
     about: AboutRequest,
     pieces: Iterable<readonly WantedChange[]> | AsyncIterable<readonly WantedChange[]>,
@@ -73,7 +73,7 @@ export class RequestsService {
   }
 
   async #answer([first, ...others]: readonly string[], context: RequestContext): Promise<RequestAnswer> {
-    if (first === undefined) return reject('request-not-ready', 'It would change nothing.');
+    if (first === undefined) return reject('request-not-ready', 'There are no changes to request.');
     return { ...(await this.reader.get(first, context)), ...(others.length > 0 && { others }) };
   }
 
@@ -83,8 +83,11 @@ export class RequestsService {
       requireMayEdit(this.consensus.state, context, request);
       await this.#requireRoomForEdit(id, context);
       const about = aboutRequest(this.consensus.state, { source: request.source ?? undefined, ...dto });
-      if (!dto.items) reject('validation-failed', { errors: [{ pointer: '/items', message: 'is required to edit' }] });
-      // What was to be promoted still is, with the changes of whoever edits it.
+      if (!dto.items)
+        reject('validation-failed', {
+          errors: [{ pointer: '/items', message: 'is required to edit a change request' }],
+        });
+      // Carry over the base versions, so that an edited promotion is still a promotion.
       const { items: before } = await this.contents.read(request, context.deadline);
       const items = (await wantedChanges(dto.items)).map((item) => {
         const same = before.find(({ projectId, key }) => projectId === item.projectId && key === item.key);
@@ -95,21 +98,21 @@ export class RequestsService {
     return this.reader.get(id, context);
   }
 
-  /** The same changes, made to what the configs are now. */
+  /** Rebases the change request onto the current versions of its configs. */
   async bringUpToDate(id: string, dto: DecideRequestDto, context: RequestContext): Promise<RequestAnswer> {
     if (!this.#isRepeated(context)) {
       const request = requireRequest(this.consensus.state, context, id);
       requireMayEdit(this.consensus.state, context, request);
       if (request.hash !== dto.hash) reject('request-changed');
       const { title, until, timeZone, source, authors } = request;
-      // What has missed its time is published by a person.
+      // If the scheduled time has passed, drop it: the change must then be published manually.
       const isLate = request.publishAt !== null && request.publishAt <= new Date(this.consensus.now).toISOString();
       const publishAt = isLate ? null : request.publishAt;
       const { note, items } = await this.contents.read(request, context.deadline);
       const isBehind = items.some(
         ({ expectedVersion, ...item }) => !isAsInVersion(this.consensus.state, item, expectedVersion),
       );
-      // Its approvals are for what it still is.
+      // Nothing to rebase, so keep the approvals.
       if (!isBehind) return this.reader.get(id, context);
       await this.#requireRoomForEdit(id, context);
       const people = { source, authors: authors === '' ? [] : authors.split(',') };
@@ -125,7 +128,7 @@ export class RequestsService {
     return this.decide(withdrawRequest, id, dto, context);
   }
 
-  /** Approves, rejects, withdraws or confirms it. */
+  /** Executes an approval, rejection, withdrawal or acknowledgement. */
   async decide<Payload extends object>(
     command: CommandDefinition<Payload, RequestResult>,
     requestId: string,
@@ -138,10 +141,13 @@ export class RequestsService {
     return this.reader.get(requestId, context);
   }
 
-  /** Each edit stores all items again, and the history of a change request is returned whole. */
+  /** Edits are limited because each one stores all items again, and the event history is not paginated. */
   async #requireRoomForEdit(id: string, { deadline }: RequestContext): Promise<void> {
     if ((await this.contents.countEdits(id, deadline)) >= maxEdits)
-      reject('too-many-edits', `A change request can be edited ${maxEdits} times. Withdraw it and open a new one.`);
+      reject(
+        'too-many-edits',
+        `A change request can be edited at most ${maxEdits} times. Withdraw it and open a new one.`,
+      );
   }
 
   #isRepeated(context: RequestContext): boolean {
@@ -170,7 +176,10 @@ export class RequestsService {
     return proposeChecked(this.consensus, command, prepare, context);
   }
 
-  /** To delete a config, or to create it again, one may leave out after which version; an approval cannot. */
+  /**
+   * `expectedVersion` is optional when deleting or recreating a config, but an approval must refer to a specific
+   * version.
+   */
   #pinned(item: WantedChange): WantedChange {
     const expectedVersion = lastVersionOf(this.consensus.state, item);
     const isOpen = item.operation === 'delete' || (item.operation === 'create' && expectedVersion > 0);
@@ -184,7 +193,7 @@ export class RequestsService {
     try {
       await this.publisher.publish(id, request.hash, context);
     } catch (error) {
-      // It was to wait for nothing, so it does not stay either.
+      // The caller expected it to be published immediately, so do not leave it open.
       if (error instanceof Rejected)
         await this.consensus.execute(
           withdrawRequest,
@@ -196,7 +205,7 @@ export class RequestsService {
   }
 }
 
-/** The identity of a further command of the same request. */
+/** Derives the context for an additional command of the same HTTP request. */
 function inSeries(context: RequestContext, place: number | string): RequestContext {
   if (place === 0) return context;
   return { ...context, commandId: hash('sha256', JSON.stringify([context.commandId, place]), 'base64url') };

@@ -6,14 +6,14 @@ import { configs } from '../configs/configs.table';
 import type { StateView } from '../consensus/state/state';
 import type { TextMerge } from '../environments/merge/text-merge';
 
-/** What becomes of a config when one change is taken back and all later ones stay. */
+/** The result of undoing one change to a config while keeping all later changes. */
 export interface TakenBack {
   readonly own: ConfigEntity | undefined;
-  /** Canonical text; null if there is no config then. */
+  /** Canonical JSON, or null if the config would not exist. */
   readonly content: string | null;
   readonly schemaId: string;
   readonly origin: MayHaveBase;
-  /** Somebody has changed the same values since, so these stay. */
+  /** True if some values were modified later and are therefore not undone. */
   readonly isKept: boolean;
 }
 
@@ -30,7 +30,7 @@ export async function takeBack(
     parent: before?.content ?? null,
     own: own?.content ?? null,
   });
-  // Somebody may have given it another schema since, and that stays too.
+  // If the config was switched to another schema later, keep that schema.
   const isMoved = own !== undefined && own.schemaId !== after?.schemaId;
   return {
     ...{ own, content, isKept: kept.length > 0 },

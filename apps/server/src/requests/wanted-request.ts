@@ -7,7 +7,7 @@ import { users } from '../users/users.table';
 import type { WantedRequest } from './request.rules';
 import type { CreateRequestDto } from './requests.dto';
 
-/** A request without what it changes. */
+/** The fields of a change request other than its ID and items. */
 export type AboutRequest = Omit<WantedRequest, 'items' | 'requestId'>;
 
 const refuse = (name: string, message: string): never =>
@@ -16,10 +16,10 @@ const refuse = (name: string, message: string): never =>
 export function aboutRequest(state: StateView, dto: CreateRequestDto): AboutRequest {
   const { title, note, source = null, authors = [], timeZone = null } = dto;
   if ((dto.items === undefined) === (dto.promotion === undefined))
-    refuse('items', 'either this or promotion is needed');
+    refuse('items', 'exactly one of items and promotion is required');
   if (timeZone !== null && !isTimeZone(timeZone)) refuse('timeZone', 'must be an IANA time zone such as Europe/Berlin');
   const [publishAt, until] = [momentIn(dto, 'publishAt'), momentIn(dto, 'until')];
-  // Whoever has no account here cannot approve anything anyway.
+  // Ignore addresses without an account, which cannot approve anyway.
   const known = authors.flatMap((email) => state.of(users).find('email', email.toLowerCase())?.id ?? []);
   return { title, note: note || null, publishAt, until, timeZone, source, authors: known };
 }
@@ -30,7 +30,7 @@ function momentIn(dto: CreateRequestDto, name: 'publishAt' | 'until'): string | 
   const moment = parseRfc3339(text);
   return moment
     ? new Date(moment.epochMs).toISOString()
-    : refuse(name, 'must be a time with its offset, such as 2026-01-31T09:00:00+01:00');
+    : refuse(name, 'must be a timestamp with a UTC offset, such as 2026-01-31T09:00:00+01:00');
 }
 
 function isTimeZone(timeZone: string): boolean {
@@ -43,12 +43,12 @@ function isTimeZone(timeZone: string): boolean {
 
 const pipe = new StrictValidationPipe();
 
-/** Checks the members that it shares with a promotion. */
+/** Validates `promotion` with the same rules as the body of a direct promotion. */
 export async function wantedPromotion({
   promotion,
 }: CreateRequestDto): Promise<Pick<PromoteDto, 'from' | 'keys' | 'expected'> & { readonly projectId: string }> {
   const { projectId, ...dto } = (promotion ?? {}) as { readonly projectId?: unknown };
-  if (typeof projectId !== 'string') return refuse('promotion/projectId', 'must be the id of an environment');
+  if (typeof projectId !== 'string') return refuse('promotion/projectId', 'must be the ID of an environment');
   try {
     const { from, keys, expected } = pipe.transform(dto, { type: 'body', metatype: PromoteDto }) as PromoteDto;
     return { projectId, ...(from && { from }), ...(keys && { keys }), ...(expected && { expected }) };

@@ -6,11 +6,11 @@ interface AboutJson {
   readonly description: string;
   readonly example: unknown;
   readonly required?: boolean;
-  /** The query parameter that leaves out the member; without it the member is always there. */
+  /** The query parameter that can omit this field. If unset, the field is always present. */
   readonly leftOutBy?: string;
 }
 
-/** Documents a member that holds any JSON value, null included. */
+/** Documents a field that holds any JSON value, including null. */
 export const AnyJson = ({ leftOutBy, required = leftOutBy === undefined, ...about }: AboutJson) =>
   ApiProperty({
     ...about,
@@ -25,7 +25,7 @@ export const AnyJson = ({ leftOutBy, required = leftOutBy === undefined, ...abou
     ],
   });
 
-/** The same in a request. Null is a value like any other: only absence is wrong. */
+/** Like `AnyJson`, for a request field. Null is valid; only a missing field is rejected. */
 export const TakesAnyJson = (about: { description: string; example: unknown }) =>
   applyDecorators(
     AnyJson(about),

@@ -1,6 +1,6 @@
 import type { ProblemCode } from '../common/problems/problems';
 
-/** Problems of the body, for routes that read one but write nothing. */
+/** The problems that a request body can cause, for routes that accept a body but write nothing. */
 export const bodyProblems: readonly ProblemCode[] = [
   'malformed-json',
   'request-timeout',

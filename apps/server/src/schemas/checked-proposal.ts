@@ -5,20 +5,20 @@ import { reject, Rejected } from '../common/problems/rejected';
 import type { CommandDefinition, CommandResult } from '../consensus/command';
 import type { ConsensusService, Executed } from '../consensus/consensus.service';
 
-/** A schema cannot change this often during one request. After that the answer is `overloaded`. */
+/** A schema is very unlikely to change this often during one request. Beyond this, the client is asked to retry. */
 const mostRounds = 20;
 const pauseMs = 5;
 const neverAtRest = {
-  detail: 'What this was checked with changed each time before the change was agreed. Nothing was changed.',
+  detail: 'The schemas or configs used for validation kept changing concurrently. Nothing was changed. Try again.',
   retryAfterSeconds: 1,
 };
 
 /**
- * Checks against the state as it is, proposes what was checked, and starts over when a schema changed in between:
- * `apply` compares versions only, so no content is judged twice or by a node whose validator differs.
- *
- * A repeated request is answered with its first outcome before anything is checked again. What an unconfirmed state
- * refuses is checked once more after a read barrier: the client may know of a change that is not here yet.
+ * Validates against the current state and proposes the result, starting over if a schema changed in between. `apply`
+ * only compares versions, so content is never validated twice or by a node with a different validator.
+ * A retried request gets its original outcome without being validated again. If the local state may be stale, a
+ * rejection is rechecked after a read barrier, because the client may know of a change that this node has not applied
+ * yet.
  */
 export async function proposeChecked<Payload extends object, Result extends CommandResult>(
   consensus: Pick<ConsensusService, 'barrier' | 'execute' | 'findRepeated'>,

@@ -8,13 +8,13 @@ import type { SchemaVersionRef } from './schema.rules';
 import { versionOf } from './schema.rules';
 import { schemaReferences, schemas } from './schemas.table';
 
-/** As it was, with the name and `$id` that others may have taken since. */
+/** A deleted schema with its original name and `$id`, which other schemas may have reused since. */
 export interface DeletedSchema extends SchemaEntity {
   readonly references: readonly SchemaVersionRef[];
   readonly deletion: DeletionEntity;
 }
 
-/** In the order of their ids. */
+/** Yields deleted schemas in ID order. */
 export function* deletedSchemas(state: StateView, after?: string): Generator<DeletedSchema> {
   for (const { deletion, row } of deletedRows(state, schemas, after)) {
     const references = Array.from(state.withDeleted(schemaReferences).list('bySchema', [row.id]), ({ referredId }) =>

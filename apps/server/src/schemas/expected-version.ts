@@ -18,20 +18,21 @@ const about = {
   maximum: largestVersion,
   example: 3,
   description:
-    'Change it only if this is its current version. If-Match says the same with an ETag; both given, both must hold.',
+    'Only apply the change if this is the current version. If-Match does the same with an ETag. If you send ' +
+    'both, both must match.',
 } as const;
 
 const IsVersion = () =>
   applyDecorators(
-    IsInt({ message: 'must be a whole number from 1' }),
-    Min(1, { message: 'must be a whole number from 1' }),
+    IsInt({ message: 'must be a positive integer' }),
+    Min(1, { message: 'must be a positive integer' }),
     Max(largestVersion, { message: `must be at most ${largestVersion}` }),
   );
 
-/** In a body. */
+/** Decorates the `expectedVersion` field of a request body. */
 export const TakesExpectedVersion = () => applyDecorators(ApiPropertyOptional(about), IsOptional(), IsVersion());
 
-/** In a query. */
+/** Parses and validates a version in a query parameter. */
 export const TakesVersion = () =>
   applyDecorators(
     Transform(({ value }: { value: unknown }) =>
@@ -40,7 +41,7 @@ export const TakesVersion = () =>
     IsVersion(),
   );
 
-/** The query of a change, which takes no `consistency` and the like. */
+/** Query parameters of a write. Read options such as `consistency` are not accepted. */
 export class ExpectedVersionQuery {
   @ApiPropertyOptional(about)
   @IsOptional()
@@ -52,12 +53,12 @@ export class DeletionQuery extends ExpectedVersionQuery {
   @TakesNote()
   readonly note?: string | null;
 
-  /** `ShowsDeletion` documents it. */
+  /** Documented by the route's deletion decorator. */
   @IsFlag()
   readonly dryRun?: boolean;
 }
 
-/** The optional body of a deletion, which OpenAPI cannot describe. */
+/** The optional body of a DELETE request, which OpenAPI cannot describe. */
 export class DeletionBody {
   @IsOptional()
   @IsVersion()
@@ -73,17 +74,17 @@ interface MaySayVersion {
 
 export type AboutDeletion = MaySayVersion & MayHaveNote;
 
-/** Combines the conditions on the current version from the body, the query, If-Match and If-None-Match. */
+/** Combines the version preconditions from the body, the query, If-Match and If-None-Match. */
 export function preconditionFrom(
   body: MaySayVersion,
   query: MaySayVersion,
   context: RequestContext,
   etag: string | undefined,
 ): Precondition {
-  // `expectedVersion: null` in a body counts as missing.
+  // `expectedVersion: null` in a body is treated as missing.
   const said = [body.expectedVersion ?? undefined, query.expectedVersion].filter((version) => version !== undefined);
   if (new Set(said).size > 1) {
-    const message = 'is not the expectedVersion of the body';
+    const message = 'must match the expectedVersion in the body';
     reject('validation-failed', { errors: [{ parameter: 'expectedVersion', message }] });
   }
   return preconditionOf(said[0], context, etag);

@@ -4,7 +4,7 @@ import { newestClusterVersion } from '../common/release';
 import { updateSchema } from '../configs/commands/update-schema.command';
 import { HeldSchemas } from './held-schemas';
 
-/** `top` refers to `base`; both nodes hear of what the log holds. */
+/** Creates two nodes that share one log. Schema `top` references `base`. */
 function twoNodes() {
   const machine = aConfigMachine();
   machine.state.clusterVersion = newestClusterVersion;
@@ -12,7 +12,7 @@ function twoNodes() {
   addSchema(machine, 'top', { references: ['base'] });
   addSchema(machine, 'alone');
   const aNode = () => new HeldSchemas(consensusOf(machine), machine.events);
-  return { machine, deciding: aNode(), other: aNode() };
+  return { machine, requester: aNode(), other: aNode() };
 }
 
 const isHeld = async (held: HeldSchemas, schemaId: string): Promise<boolean> => {
@@ -20,37 +20,37 @@ const isHeld = async (held: HeldSchemas, schemaId: string): Promise<boolean> => 
   return Promise.race([goesOn, setImmediate(true)]);
 };
 
-describe('a schema that is about to change', () => {
-  it('holds the contents that it judges on every node, until it has changed', async () => {
-    const { machine, deciding, other } = twoNodes();
-    await deciding.hold('base');
-    for (const node of [deciding, other])
+describe('SchemaHolds', () => {
+  it('pauses writes to affected configs on every node until the schema is updated', async () => {
+    const { machine, requester, other } = twoNodes();
+    await requester.hold('base');
+    for (const node of [requester, other])
       expect(await Promise.all(['base', 'top', 'alone'].map((id) => isHeld(node, id)))).toEqual([true, true, false]);
     const waiting = other.untilReleased('top');
     const change = { schemaId: 'base', content: 'true', draft: '2020-12', schemaUri: 'https://example.com/base' };
     const checked = { references: [], closure: [], checkedIndex: machine.index };
     machine.run(updateSchema, { ...change, ...checked, ...noPrecondition }, root);
     await waiting;
-    expect(await isHeld(deciding, 'base')).toBe(false);
+    expect(await isHeld(requester, 'base')).toBe(false);
   });
 
-  it('holds them no longer when it stays as it is', async () => {
-    const { deciding, other } = twoNodes();
-    await deciding.hold('base');
-    await deciding.hold('base');
+  it('resumes writes when the hold is released without an update', async () => {
+    const { requester, other } = twoNodes();
+    await requester.hold('base');
+    await requester.hold('base');
     const waiting = other.untilReleased('top');
-    await deciding.release('base');
+    await requester.release('base');
     await waiting;
     expect(await isHeld(other, 'base')).toBe(false);
   });
 
-  it('holds them for a moment only when the deciding node is heard of no more', async () => {
+  it('lets a hold expire if the node that requested it stops responding', async () => {
     jest.useFakeTimers({ doNotFake: ['setImmediate', 'nextTick', 'performance'] });
     try {
-      const { deciding, other } = twoNodes();
-      await deciding.hold('base');
+      const { requester, other } = twoNodes();
+      await requester.hold('base');
       jest.advanceTimersByTime(4_000);
-      await deciding.hold('base');
+      await requester.hold('base');
       jest.advanceTimersByTime(4_000);
       expect(await isHeld(other, 'top')).toBe(true);
       jest.advanceTimersByTime(1_000);
@@ -60,11 +60,11 @@ describe('a schema that is about to change', () => {
     }
   });
 
-  it('holds nothing as long as a member would not know the command', async () => {
-    const { machine, deciding } = twoNodes();
+  it('does nothing until all nodes support the command', async () => {
+    const { machine, requester } = twoNodes();
     const { index } = machine;
     machine.state.clusterVersion = 1;
-    await deciding.hold('base');
-    expect([machine.index, await isHeld(deciding, 'base')]).toEqual([index, false]);
+    await requester.hold('base');
+    expect([machine.index, await isHeld(requester, 'base')]).toEqual([index, false]);
   });
 });

@@ -5,8 +5,8 @@ import { holdSchema } from './commands/hold-schema.command';
 import { schemaHeld, schemaUpdated } from './schema.events';
 
 /**
- * Ends a hold if the deciding node dies. Enough for several trips through a slow log, and less than the time limit of a
- * request.
+ * A hold expires in case the requesting node dies. Long enough for several round trips through a slow log, and shorter
+ * than the request timeout.
  */
 const holdMs = 5_000;
 
@@ -14,18 +14,17 @@ class Hold {
   end: () => void = () => undefined;
   readonly isOver = new Promise<void>((resolve) => (this.end = resolve));
 
-  /** The schemas whose configs the change concerns. */
+  /** `schemaIds` are the schemas whose configs are affected. */
   constructor(readonly schemaIds: ReadonlySet<string>) {}
 }
 
 /**
- * Delays new contents while a schema that validates them is about to change, so that the last check of its configs can
- * finish however fast they are written. This is only a courtesy between nodes: `requireNothingNewSince` guarantees
- * that no config breaks its schema.
+ * Pauses config writes while their schema is being updated, so that the final validation round can finish even under
+ * heavy write load. Holds are only advisory: `requireNoChangesSince` is what guarantees that no config becomes invalid.
  */
 @Injectable()
 export class HeldSchemas {
-  /** By the id of the schema that is about to change. */
+  /** Keyed by the ID of the schema being updated. */
   readonly #holds = new Map<string, Hold>();
 
   constructor(
@@ -36,19 +35,19 @@ export class HeldSchemas {
     events.on(schemaUpdated, ({ payload }) => this.#end(payload.schema.id));
   }
 
-  /** Resolves when all changes that reached the log before this one are in the state here. */
+  /** Resolves once this node has applied all writes that reached the log before the hold. */
   async hold(schemaId: string): Promise<void> {
-    // Members with an older release do not know the command. Then the check has to succeed without a hold.
+    // Nodes on an older release do not support the command, so validation must then succeed without a hold.
     if (this.consensus.state.clusterVersion < (holdSchema.since ?? 1)) return;
     await this.consensus.executeAsSystem(holdSchema, { schemaId, forMs: holdMs });
   }
 
-  /** Ends the hold without a change of the schema. */
+  /** Releases the hold when the schema is not updated after all. */
   async release(schemaId: string): Promise<void> {
     if (this.#holds.has(schemaId)) await this.consensus.executeAsSystem(holdSchema, { schemaId, forMs: 0 });
   }
 
-  /** Resolves when the schema may be used to validate contents. */
+  /** Resolves once the schema is no longer on hold. */
   async untilReleased(schemaId: string): Promise<void> {
     for (let hold = this.#holdOf(schemaId); hold; hold = this.#holdOf(schemaId)) await hold.isOver;
   }

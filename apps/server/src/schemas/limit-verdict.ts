@@ -1,7 +1,7 @@
 import { mostErrors, shortenError } from '../common/problems/input-errors';
 import type { Verdict } from './validation/validation.types';
 
-/** A verdict as the `validate` routes return it. */
+/** A validation result as returned by the `validate` routes. */
 export interface LimitedVerdict extends Verdict {
   readonly hasMoreErrors?: true;
 }

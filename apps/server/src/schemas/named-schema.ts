@@ -3,7 +3,7 @@ import type { StateView } from '../consensus/state/state';
 import { exampleSchemaId } from './schemas.dto';
 import { schemas } from './schemas.table';
 
-/** Null when there is no such schema any more. */
+/** Returns null if the schema has been deleted. */
 export const schemaName = (state: StateView, schemaId: string): string | null =>
   state.of(schemas).get(schemaId)?.name ?? null;
 
@@ -11,16 +11,16 @@ export const schemaNameProperty = {
   type: String,
   nullable: true,
   example: 'database',
-  description: 'What the schema is called now; null when it was deleted since.',
+  description: 'The current name of the schema, or null if it has been deleted.',
 };
 
-/** One version of a schema, as people know it. */
+/** A schema version with its display name. */
 export class NamedSchemaDto {
   @ApiProperty({
     type: String,
     nullable: true,
     example: exampleSchemaId,
-    description: 'Null for one that an import would make.',
+    description: 'The ID of the schema, or null if an import would create it.',
   })
   readonly id: string | null;
 
@@ -36,14 +36,14 @@ export const namedSchema = (
   { schemaId, schemaVersion }: { readonly schemaId: string; readonly schemaVersion: number },
 ): NamedSchemaDto => ({ id: schemaId, name: schemaName(state, schemaId), version: schemaVersion });
 
-/** What was checked against before a change and by it: null where there is no content. */
+/** The schemas in effect before and after a change. Null on a side that has no content. */
 export const previousSchemaProperty = {
   type: NamedSchemaDto,
   nullable: true,
-  description: 'The schema before; null when there was no config.',
+  description: 'The schema before the change, or null if the config did not exist.',
 };
 export const schemaProperty = {
   type: NamedSchemaDto,
   nullable: true,
-  description: 'The schema that the content is checked against; null for a deletion.',
+  description: 'The schema that the content is validated against, or null for a deletion.',
 };

@@ -9,14 +9,17 @@ import { defaultDialect, dialectByUri } from './validation/dialect';
 import { anonymousUri, resolveUri } from './validation/schema-uri';
 import type { SchemaBundle, SchemaSource, StoredSchemas } from './validation/validation.types';
 
-/** A stored schema as the validator takes it. Without an `$id` its `uri` is empty, and no other can refer to it. */
+/**
+ * Converts a stored schema to the validator's input. A schema without an `$id` has an empty `uri` and cannot be
+ * referenced.
+ */
 export const sourceOf = ({ id, version, schemaUri, content }: SchemaEntity): SchemaSource => ({
   key: `${id}@${version}`,
   uri: schemaUri ?? '',
   text: content,
 });
 
-/** A stored schema with all that it refers to, from a single state. */
+/** Bundles a stored schema with all schemas that it references, read from the same state. */
 export function bundleOf(state: StateView, schemaId: string): SchemaBundle {
   return {
     root: sourceOf(requireSchema(state, schemaId)),
@@ -24,15 +27,15 @@ export function bundleOf(state: StateView, schemaId: string): SchemaBundle {
   };
 }
 
-/** A schema that is about to be stored, in the form in which others refer to it. */
+/** A schema that is about to be stored, in a form that other schemas can reference. */
 export interface SchemaCandidate extends SchemaSource {
   readonly schemaId: string;
 }
 
-/** By their URIs. */
+/** Keyed by URI. */
 export type SchemaCandidates = ReadonlyMap<string, SchemaCandidate>;
 
-/** The absolute `$id` of a schema before its inspection; null without one. */
+/** Returns the absolute `$id` that a schema declares, without validating the schema. Null if there is none. */
 export function uriStatedIn(schema: JsonValue): string | null {
   if (!isJsonObject(schema)) return null;
   const { $schema: named } = schema;
@@ -45,8 +48,8 @@ export const candidatesOf = (candidates: readonly SchemaCandidate[]): SchemaCand
   new Map(candidates.map((candidate) => [candidate.uri, candidate]));
 
 /**
- * The stored schemas by `$id`, for an inspection that takes a while: once returned, a schema stays the same, and
- * afterwards the used versions are known.
+ * Looks up stored schemas by `$id` during an asynchronous inspection. Lookups are cached, so the inspection sees stable
+ * versions, and those versions can be listed afterwards.
  */
 export class SchemaCatalogue implements StoredSchemas {
   readonly #given = new Map<string, SchemaSource | undefined>();
@@ -63,14 +66,14 @@ export class SchemaCatalogue implements StoredSchemas {
     return this.#given.get(schemaUri);
   }
 
-  /** Ids of the schemas behind these URIs. */
+  /** Returns the IDs of the schemas with these URIs. */
   idsOf(schemaUris: readonly string[]): readonly string[] {
     return schemaUris.map(
       (schemaUri) => this.candidates.get(schemaUri)?.schemaId ?? this.#rowOf(this.get(schemaUri)?.key, schemaUri).id,
     );
   }
 
-  /** The stored versions of these sources; candidates have none yet. */
+  /** Returns the stored versions of these sources, skipping candidates, which have none yet. */
   versionsOf(sources: readonly SchemaSource[]): readonly SchemaVersionRef[] {
     return sources
       .filter(({ uri }) => !this.candidates.has(uri))
@@ -92,7 +95,7 @@ export class SchemaCatalogue implements StoredSchemas {
 
   #rowOf(key: string | undefined, what: string): SchemaEntity {
     const row = key === undefined ? undefined : this.#rows.get(key);
-    if (!row) throw new Error(`the inspection named a schema that it was not given: ${what}`);
+    if (!row) throw new Error(`the inspection returned a schema that was never looked up: ${what}`);
     return row;
   }
 }

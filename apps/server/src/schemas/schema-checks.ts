@@ -23,26 +23,26 @@ import type {
   Verdict,
 } from './validation/validation.types';
 
-/** A valid schema, and what it was inspected with. */
+/** The result of inspecting a valid schema. */
 export interface InspectedSchema {
   readonly draft: string;
   readonly schemaUri: string | null;
-  /** Ids of the stored schemas that it refers to itself; never its own. */
+  /** The IDs of the stored schemas that it references directly, excluding itself. */
   readonly references: readonly string[];
-  /** The versions of these and of what they refer to in turn. */
+  /** The versions of all schemas that it references, transitively. */
   readonly closure: readonly SchemaVersionRef[];
   readonly sources: readonly SchemaSource[];
-  /** Pointers begin with /content. */
+  /** Their pointers start with /content. */
   readonly warnings: readonly ValidationError[];
 }
 
-/** Nodes of the previous release return stored numbers as JavaScript reads them. */
+/** Nodes below this cluster version round stored numbers to JavaScript doubles. */
 const exactNumbersSince = 2;
 
-/** `$id`s are indexed, and the index limits their length. */
+/** `$id`s are indexed in the database, which limits their length. */
 const longestUri = 1000;
 
-/** Validates schemas and contents against the present state, before anything is proposed. */
+/** Validates schemas and config contents against the current state before a command is proposed. */
 @Injectable()
 export class SchemaChecks {
   constructor(
@@ -60,7 +60,7 @@ export class SchemaChecks {
     return this.#text(content, this.environment.maxContentBytes, 'MAX_CONTENT_BYTES');
   }
 
-  /** Returns one error more than a response shows, so that `limitVerdict` can tell whether there are more. */
+  /** Collects one error more than a response can show, so that `truncateResult` knows whether to set `hasMoreErrors`. */
   async verdict(schemaId: string, content: JsonValue): Promise<Verdict> {
     this.contentText(content);
     const { valid, errors } = await this.validator.validate(
@@ -72,8 +72,8 @@ export class SchemaChecks {
   }
 
   /**
-   * Rejects a schema that cannot be stored. `self` is the stored schema that it would replace: its old version does not
-   * count as something to refer to. `others` are about to be stored with it.
+   * Rejects a schema that cannot be stored. `self` is the stored schema being replaced, whose old version cannot be
+   * referenced. `others` are schemas that will be stored together with this one.
    */
   async requireStorable(
     content: JsonValue,
@@ -89,8 +89,8 @@ export class SchemaChecks {
     const ownUri = self?.schemaUri ?? null;
     if (self && schemaUri !== ownUri) requireNotReferredTo(state, self.id);
     if (self && ownUri !== null && inspection.closure.some(({ uri }) => uri === ownUri)) {
-      if (schemaUri !== ownUri) refuseUri(`changes, but the schema still refers to the old one, ${ownUri}`);
-      // The schema refers to itself through others, which have to find the new content.
+      if (schemaUri !== ownUri) refuseUri(`was changed, but the schema still references the old one, ${ownUri}`);
+      // The schema references itself through other schemas, which must resolve to the new content.
       catalogue = new SchemaCatalogue(state, candidatesOf([candidateOf(self.id, ownUri, canonicalText(content))]));
       inspection = await this.inspect(content, catalogue);
     }
@@ -100,7 +100,7 @@ export class SchemaChecks {
     return { draft: inspection.draft, schemaUri, references, closure, sources: inspection.closure, warnings };
   }
 
-  /** Returns the warnings of a stored schema; none if something that it refers to was deleted. */
+  /** Returns the warnings of a stored schema, or none if one of its references has been deleted. */
   async warningsOf(content: JsonValue): Promise<readonly ValidationError[]> {
     try {
       return (await this.validator.inspect(content, new SchemaCatalogue(this.consensus.state))).warnings.map(inContent);
@@ -111,8 +111,8 @@ export class SchemaChecks {
   }
 
   /**
-   * Rejects a content that breaks the schema. Returns the versions that it was checked with. Only for contents that are
-   * about to be proposed, because it waits while the schema is about to change.
+   * Rejects invalid content and returns the schema versions used. Waits while the schema is on hold, so use this only
+   * for content that is about to be proposed.
    */
   async requireValid(schemaId: string, content: JsonValue): Promise<readonly SchemaVersionRef[]> {
     await this.held.untilReleased(schemaId);
@@ -140,19 +140,19 @@ export class SchemaChecks {
   }
 }
 
-/** A schema that is not stored yet, in the form in which other schemas refer to it. */
+/** Wraps a schema that is not stored yet, so that other schemas can reference it. */
 export function candidateOf(schemaId: string, uri: string, text: string): SchemaCandidate {
   return { schemaId, key: `${schemaId}@${createHash('sha256').update(text).digest('base64url')}`, uri, text };
 }
 
-/** Pointers in answers start at the object that has the member `content`: the body, or the resource. */
+/** Prefixes a pointer with /content, because pointers in responses are relative to the request body or resource. */
 export function inContent<E extends { readonly pointer?: string }>(error: E): E & { readonly pointer: string } {
   return { ...error, pointer: `/content${error.pointer ?? ''}` };
 }
 
 /**
- * Describes the first error. If that is an alternative of the wrong type, the one whose type fits was probably meant,
- * so its error is described instead.
+ * Describes the first error. If that is a type mismatch in an `anyOf` or `oneOf` branch, the user probably meant the
+ * branch whose type matches, so this describes that branch's error instead.
  */
 function causeIn(errors: readonly ValidationError[]): string | undefined {
   const [first] = errors;
@@ -168,7 +168,7 @@ function causeIn(errors: readonly ValidationError[]): string | undefined {
 function requireWithin(text: string, maxBytes: number, setting: string): string {
   const bytes = Buffer.byteLength(text);
   if (bytes > maxBytes) {
-    reject('payload-too-large', `The content has ${bytes} bytes of canonical text; ${setting} allows ${maxBytes}.`);
+    reject('payload-too-large', `The content is ${bytes} bytes as canonical JSON; ${setting} allows ${maxBytes}.`);
   }
   return text;
 }
@@ -179,8 +179,8 @@ function requireOrdinaryNumbers(text: string): void {
     .find((token) => !isExactNumber(token));
   if (rounded === undefined) return;
   const detail =
-    `Not every member of the cluster runs a release that keeps the number ${rounded.slice(0, 60)} as it is written. ` +
-    'It works when the upgrade is finished.';
+    `Some nodes run an older release that would round the number ${rounded.slice(0, 60)}. Try again after the ` +
+    'upgrade is complete.';
   reject('cluster-upgrading', { detail, retryAfterSeconds: 5 });
 }
 
@@ -188,7 +188,7 @@ function requireUsableUri(schemaUri: string | null): void {
   if (schemaUri === null) return;
   if (Buffer.byteLength(schemaUri) > longestUri) refuseUri(`is longer than ${longestUri} bytes`);
   if (metaSchemaText(schemaUri) !== undefined)
-    reject('schema-id-taken', `The $id ${schemaUri} belongs to JSON Schema itself.`);
+    reject('schema-id-taken', `The $id ${schemaUri} is reserved for a JSON Schema meta-schema.`);
 }
 
 function refuseUri(message: string): never {

@@ -14,14 +14,14 @@ import type { SchemaEntity } from './schema.entity';
 import type { SchemaSummary } from './schema.rules';
 import { schemas } from './schemas.table';
 
-/** Members of older releases do not know that schemas belong to projects. */
+/** The cluster version that introduced project-owned schemas. */
 export const ownedSchemas = { since: 3 } as const satisfies Succeeding;
 
-/** A schema whose project is deleted belongs to nobody, until that comes back. */
+/** Returns the owning project. A schema has no owner while its project is deleted. */
 export const ownerOf = (state: StateView, { projectId }: Pick<SchemaEntity, 'projectId'>): string | null =>
   projectId && state.of(projects).get(projectId) ? projectId : null;
 
-/** As the API shows it. */
+/** Sets `projectId` to the effective owner, as returned by the API. */
 export const withOwner = (state: StateView, schema: SchemaSummary) => ({
   ...schema,
   projectId: ownerOf(state, schema),
@@ -30,13 +30,13 @@ export const withOwner = (state: StateView, schema: SchemaSummary) => ({
 const administers = (state: StateView, caller: Caller, projectId: string): boolean =>
   roleOf(state, caller, projectId) === 'admin';
 
-/** Whether the caller may change the schema, or bring it back. */
+/** Returns whether the caller may update or restore the schema. */
 export function mayChangeSchema(state: StateView, caller: Caller, schema: Pick<SchemaEntity, 'projectId'>): boolean {
   const owner = ownerOf(state, schema);
   return requireActor(state, caller).isAdmin || (owner !== null && administers(state, caller, owner));
 }
 
-/** Knows deleted schemas too, because their administrators may bring them back. */
+/** Also finds deleted schemas, because their admins may restore them. */
 export function requireSchemaAdmin(state: StateView, caller: Caller, schemaId: string): void {
   const schema = state.withDeleted(schemas).get(schemaId);
   if (!schema || ownerOf(state, schema) === null) return requireSystemAdmin(state, caller);
@@ -44,7 +44,10 @@ export function requireSchemaAdmin(state: StateView, caller: Caller, schemaId: s
     reject('forbidden', 'This needs a system administrator, or the role admin in the project of the schema.');
 }
 
-/** Rejects unless the caller may give schemas to this project; null: to system administrators alone. */
+/**
+ * Rejects unless the caller may assign schemas to this project. Null means no owner, which only system administrators
+ * may choose.
+ */
 export function requireNewOwner(state: StateView, caller: Caller, projectId: string | null): void {
   const { isAdmin } = requireActor(state, caller);
   if (projectId === null) return isAdmin ? undefined : reject('forbidden', describeOwners(state, caller));
@@ -67,7 +70,7 @@ function describeOwners(state: StateView, caller: Caller): string {
 }
 
 function refuseEnvironment(state: StateView, caller: Caller, { name, parentId }: EnvironmentEntity): never {
-  // Somebody may have a role in the environment alone, and does not know the name of its project.
+  // A caller with a role only in the environment must not learn the name of its base project.
   const isKnown = requireActor(state, caller).isAdmin || roleOf(state, caller, parentId) !== null;
   const parent = isKnown ? `${JSON.stringify(requireProject(state, parentId).name)} (${parentId})` : parentId;
   const message = `is the environment ${JSON.stringify(name)}; schemas belong to its project, ${parent}`;

@@ -26,7 +26,7 @@ const change = (machine: Machine, more: Partial<UpdateSchema> = {}): UpdateSchem
   ...more,
 });
 
-/** In p1, which has the environment `live`, `admin` has made the schema `oven`. */
+/** Creates the environment `live` in p1, and the schema `oven`, owned by p1 and created by `admin`. */
 function aMachineWithOven(): Machine {
   const machine = aConfigMachine();
   machine.state.clusterVersion = newestClusterVersion;
@@ -45,8 +45,8 @@ const detailOf = (machine: Machine, more: Partial<CreateSchema>, actor = 'admin'
   return outcome.status === 'rejected' ? [outcome.code, outcome.detail.detail ?? outcome.detail.errors] : 'applied';
 };
 
-describe('a schema of a project', () => {
-  it('is changed, deleted and brought back by administrators of the project', () => {
+describe('a project-owned schema', () => {
+  it("can be updated, deleted and restored by the project's admins", () => {
     const machine = aMachineWithOven();
     expect(machine.run(updateSchema, change(machine), asAdmin)).toMatchObject({ version: 2, projectId: 'p1' });
     machine.run(deleteSchema, { schemaId: 'oven', ...noPrecondition }, asAdmin);
@@ -55,7 +55,7 @@ describe('a schema of a project', () => {
     expect(machine.run(restoreSchema, back, asAdmin)).toMatchObject({ version: 2, projectId: 'p1' });
   });
 
-  it('is not changed by others', () => {
+  it('cannot be updated by other users', () => {
     const machine = aMachineWithOven();
     for (const actor of ['editor', 'viewer'])
       expect(machine.refused(updateSchema, change(machine), { actor })).toBe('forbidden');
@@ -63,14 +63,14 @@ describe('a schema of a project', () => {
     expect(machine.refused(updateSchema, change(machine, { schemaId: 'common' }), asAdmin)).toBe('forbidden');
   });
 
-  it('has its project in the audit trail', () => {
+  it('records its project in the audit log', () => {
     const machine = aMachineWithOven();
     const { changes } = machine.append(updateSchema, change(machine), asAdmin);
     const record = changes.find(({ table }) => table.name === 'audit_records')?.after;
     expect(record).toMatchObject({ projectId: 'p1', subjectId: 'oven', summary: 'update schema oven' });
   });
 
-  it('belongs to nobody while its project is deleted', () => {
+  it('has no owner while its project is deleted', () => {
     const machine = aMachineWithOven();
     machine.run(deleteProject, { projectId: 'p1', ifMatch: null }, root);
     expect(ownerIn(machine)).toBeNull();
@@ -79,7 +79,7 @@ describe('a schema of a project', () => {
     expect(ownerIn(machine)).toBe('p1');
   });
 
-  it('stays with whoever got it while its project was deleted', () => {
+  it('keeps a new owner that was assigned while its project was deleted', () => {
     const machine = aMachineWithOven();
     machine.run(deleteProject, { projectId: 'p1', ifMatch: null }, root);
     machine.run(updateSchema, change(machine, { projectId: 'p2' }), root);
@@ -87,7 +87,7 @@ describe('a schema of a project', () => {
     expect(ownerIn(machine)).toBe('p2');
   });
 
-  it('is given away by whoever administers both projects', () => {
+  it('can be transferred by an admin of both projects', () => {
     const machine = aMachineWithOven();
     const give = (projectId: string | null) => change(machine, { projectId });
     expect(machine.refused(updateSchema, give('p2'), asAdmin)).toBe('project-not-found');
@@ -102,7 +102,7 @@ describe('a schema of a project', () => {
 });
 
 describe('a new schema', () => {
-  it('needs a project that its maker administers, and the refusal names these', () => {
+  it('requires a project that the caller administers, and the error lists those projects', () => {
     const machine = aMachineWithOven();
     expect(detailOf(machine, {})).toEqual([
       'forbidden',
@@ -116,7 +116,7 @@ describe('a new schema', () => {
     expect(detailOf(machine, { projectId: 'p2' })).toMatchObject(['project-not-found']);
   });
 
-  it('belongs to no environment, but to its project', () => {
+  it('cannot be owned by an environment', () => {
     const machine = aMachineWithOven();
     const message = 'is the environment "live"; schemas belong to its project, "p1" (p1)';
     for (const actor of ['root', 'admin'])

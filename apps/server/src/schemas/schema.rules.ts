@@ -9,20 +9,23 @@ import type { StateView } from '../consensus/state/state';
 import type { SchemaEntity } from './schema.entity';
 import { schemaReferences, schemas, schemaVersions } from './schemas.table';
 
-/** One version of a schema: what a content or another schema was checked against. */
+/** Identifies the schema version that a config or another schema was validated against. */
 export interface SchemaVersionRef {
   readonly schemaId: string;
   readonly version: number;
 }
 
-/** A schema without its content, which the result of a command must not contain. */
+/** A schema without its content, which command results must not include. */
 export type SchemaSummary = Omit<SchemaEntity, 'content'> & { readonly references: readonly SchemaVersionRef[] };
 
 export function requireSchema(state: StateView, schemaId: string): SchemaEntity {
   return state.of(schemas).get(schemaId) ?? reject('schema-not-found');
 }
 
-/** Longer than any that somebody can choose: names of schemas may begin with white space. */
+/**
+ * A placeholder longer than any valid name. A leading space is not enough here, because schema names may start with
+ * whitespace.
+ */
 export const nameOfDeletedSchema = (schemaId: string): string => ' '.repeat(200) + nameWhileDeleted(schemaId);
 
 export function requireFreeName(state: StateView, name: string, exceptSchemaId?: string): void {
@@ -30,14 +33,14 @@ export function requireFreeName(state: StateView, name: string, exceptSchemaId?:
   if (holder && holder.id !== exceptSchemaId) reject('name-taken');
 }
 
-/** Schemas refer to each other by `$id`, so it has to be unique. */
+/** Schemas reference each other by `$id`, so it must be unique. */
 export function requireFreeUri(state: StateView, schemaUri: string | null, exceptSchemaId?: string): void {
   const holder = schemaUri === null ? undefined : state.of(schemas).find('schemaUri', schemaUri);
   if (holder && holder.id !== exceptSchemaId)
     reject('schema-id-taken', `The $id ${schemaUri} belongs to the schema "${holder.name}" (${holder.id}).`);
 }
 
-/** Says how a deleted schema can come back although somebody has taken its name or `$id`. */
+/** Rejects a restore if the schema's name or `$id` has been reused, and explains how to resolve the conflict. */
 export function requireRoomForReturn(state: StateView, name: string, schemaUri: string | null): void {
   if (state.of(schemas).find('name', name))
     reject('name-taken', 'Another schema has this name: give "name" to bring it back under another one.');
@@ -49,14 +52,14 @@ export function requireRoomForReturn(state: StateView, name: string, schemaUri: 
     );
 }
 
-/** The schemas that this one refers to itself, in the order of their ids. */
+/** Returns the schemas that this one references directly, in ID order. */
 export function schemasReferredFrom(state: StateView, schemaId: string): readonly SchemaEntity[] {
   return [...state.of(schemaReferences).list('bySchema', [schemaId])].map(({ referredId }) =>
     requireSchema(state, referredId),
   );
 }
 
-/** The schemas that refer to this one themselves, in the order of their ids. */
+/** Returns the schemas that reference this one directly, in ID order. */
 export function referringTo(state: StateView, schemaId: string): readonly SchemaEntity[] {
   return [...state.of(schemaReferences).list('byReferred', [schemaId])].map((reference) =>
     requireSchema(state, reference.schemaId),
@@ -64,28 +67,28 @@ export function referringTo(state: StateView, schemaId: string): readonly Schema
 }
 
 /**
- * All that the schema refers to, transitively. Schemas may refer to each other in a circle; then the schema itself is
- * among them, because the others have to find it.
+ * Returns all schemas that this one references, transitively. In a cycle this includes the schema itself, because the
+ * others must be able to resolve it.
  */
 export function referencesOf(state: StateView, schemaId: string): readonly SchemaEntity[] {
   return reachable(schemaId, (id) => schemasReferredFrom(state, id));
 }
 
-/** All schemas that refer to this one, transitively: a change may concern their configs too. */
+/** Returns all schemas that reference this one, transitively. A change can affect their configs too. */
 export function dependentsOf(state: StateView, schemaId: string): readonly SchemaEntity[] {
   return reachable(schemaId, (id) => referringTo(state, id));
 }
 
 function reachable(start: string, next: (schemaId: string) => readonly SchemaEntity[]): readonly SchemaEntity[] {
   const found = new Map(next(start).map((schema) => [schema.id, schema]));
-  // The Map grows during the loop, which also visits the new entries.
+  // Breadth-first search: Map iteration also visits the entries added during the loop.
   for (const schemaId of found.keys()) {
     for (const other of next(schemaId)) if (!found.has(other.id)) found.set(other.id, other);
   }
   return [...found.values()];
 }
 
-/** The schema and all that it refers to, which together validate a content. The schema comes first. */
+/** Returns the schema followed by all schemas that it references, which together validate a content. */
 export function closureOf(state: StateView, schemaId: string): readonly SchemaEntity[] {
   const others = referencesOf(state, schemaId).filter(({ id }) => id !== schemaId);
   return [requireSchema(state, schemaId), ...others];
@@ -93,7 +96,7 @@ export function closureOf(state: StateView, schemaId: string): readonly SchemaEn
 
 export const versionOf = ({ id, version }: SchemaEntity): SchemaVersionRef => ({ schemaId: id, version });
 
-/** Rejects if a schema has changed since the check. The service then checks again, so clients never see this. */
+/** Rejects if a schema has changed since validation. The service then validates again and retries. */
 export function requireUnchanged(state: StateView, checked: readonly SchemaVersionRef[]): void {
   for (const { schemaId, version } of checked) {
     if (state.of(schemas).get(schemaId)?.version !== version) reject('schema-changed');
@@ -125,8 +128,8 @@ export function summaryOf(state: StateView, { content: _content, ...schema }: Sc
 }
 
 /**
- * The answer contains the versions of referenced schemas, which change independently. Versions only grow, so their sum
- * changes with each of them. While the project of a schema is deleted, the schema is shown without it.
+ * The response includes the versions of referenced schemas, which change independently. Versions only increase, so
+ * their sum changes whenever one does. The ETag also covers the owner, which is hidden while its project is deleted.
  */
 export function schemaEtag({
   modIndex,
@@ -138,7 +141,7 @@ export function schemaEtag({
   return etagOf(modIndex, shown === '' ? null : shown);
 }
 
-/** Others refer to a schema by its `$id`. While they do, it cannot be deleted or get another `$id`. */
+/** While other schemas reference this one, it cannot be deleted and its `$id` cannot change. */
 export function requireNotReferredTo(state: StateView, schemaId: string): void {
   const others = referringTo(state, schemaId);
   if (others.length > 0) {

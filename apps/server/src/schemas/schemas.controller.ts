@@ -35,7 +35,8 @@ export class SchemasController {
     operationId: 'listSchemas',
     summary: 'List schemas',
     description:
-      '`q` searches name, description and `$id`. Any user. With `deleted=true` instead those that you can bring back.',
+      '`q` searches the name, description and `$id`. Use `deleted=true` to list the schemas that you can restore ' +
+      'instead. Available to all users.',
   })
   @Reads(PageOf(SchemaDto), { list: true })
   list(@Query() query: ListSchemasQuery, @Ctx() context: RequestContext) {
@@ -43,14 +44,15 @@ export class SchemasController {
   }
 
   @Post()
-  // The command looks at the project in the body.
+  // The command checks the permission, because it depends on `projectId` in the body.
   @Executes({ requires: anyUser })
   @Created((schema: SchemaDto) => `/v1/schemas/${schema.id}`, schemaEtag)
   @ApiOperation({
     operationId: 'createSchema',
     summary: 'Create a schema',
     description:
-      'The schema is compiled and its references are resolved before it is stored; a `$ref` that leads nowhere is refused. System administrators, and with `projectId` the administrators of that project.',
+      'The schema is compiled and its references are resolved before it is stored. An unresolvable `$ref` is ' +
+      'rejected. Available to system administrators and, with `projectId`, to admins of that project.',
   })
   @Writes(WrittenSchemaDto, {
     status: 201,
@@ -63,7 +65,7 @@ export class SchemasController {
   @Get(':schemaId')
   @Requires(anyUser)
   @Tagged(schemaEtag)
-  @ApiOperation({ operationId: 'getSchema', summary: 'Get a schema', description: 'Any user.' })
+  @ApiOperation({ operationId: 'getSchema', summary: 'Get a schema', description: 'Available to all users.' })
   @Reads(SchemaDto, { tagged: true, problems: ['schema-not-found'] })
   get(@Param('schemaId') schemaId: string) {
     return this.schemas.get(schemaId);
@@ -74,7 +76,7 @@ export class SchemasController {
   @ApiOperation({
     operationId: 'listSchemaVersions',
     summary: 'List the versions of a schema',
-    description: 'Newest first. Any user.',
+    description: 'Returns versions newest first. Available to all users.',
   })
   @Reads(PageOf(SchemaVersionItemDto), { list: true, problems: ['schema-not-found'] })
   versions(@Param('schemaId') schemaId: string, @Query() query: VersionsQuery, @Ctx() context: RequestContext) {
@@ -83,7 +85,11 @@ export class SchemasController {
 
   @Get(':schemaId/versions/:version')
   @Requires(anyUser)
-  @ApiOperation({ operationId: 'getSchemaVersion', summary: 'Get one version of a schema', description: 'Any user.' })
+  @ApiOperation({
+    operationId: 'getSchemaVersion',
+    summary: 'Get a version of a schema',
+    description: 'Available to all users.',
+  })
   @Reads(SchemaVersionDto, { problems: ['schema-not-found', 'schema-version-not-found'] })
   version(
     @Param('schemaId') schemaId: string,
@@ -98,8 +104,8 @@ export class SchemasController {
   @Requires(anyUser)
   @ApiOperation({
     operationId: 'validateWithSchema',
-    summary: 'Check a value against a schema',
-    description: 'Writes nothing. Any user.',
+    summary: 'Validate a value against a schema',
+    description: 'Nothing is stored. Available to all users.',
   })
   @Reads(VerdictDto, { problems: [...bodyProblems, 'cluster-upgrading', 'schema-not-found', 'validation-cut-off'] })
   validate(@Param('schemaId') schemaId: string, @Body() dto: ContentDto) {

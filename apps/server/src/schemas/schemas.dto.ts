@@ -22,24 +22,25 @@ const exampleSchema = {
 
 export const schemaContent = {
   description:
-    'A JSON Schema of draft-04, -06, -07, 2019-09 or 2020-12, chosen by its `$schema` (2020-12 where there is none). ' +
-    'A `$ref` may name the `$id` of another stored schema, absolute or relative to its own; nothing is fetched.',
+    'A JSON Schema. `$schema` selects draft-04, -06, -07, 2019-09 or 2020-12 (the default). A `$ref` can point ' +
+    "to the `$id` of another stored schema, either absolute or relative to this schema's `$id`. Remote schemas " +
+    'are never fetched.',
   example: exampleSchema,
 };
-export const checkedContent = { description: 'The value to check: any JSON.', example: exampleContent };
+export const checkedContent = { description: 'The JSON value to validate.', example: exampleContent };
 
 const name = { ...nameSchema, example: 'database' };
-const description = { type: String, nullable: true, maxLength: 2000, example: 'How to reach a database.' };
+const description = { type: String, nullable: true, maxLength: 2000, example: 'Database connection settings.' };
 
 export const ownerProperty = {
   type: String,
   nullable: true,
   example: '5a1e0a52-54b5-4f43-9d0b-1c8e8b1f7a90',
-  description: 'The project whose administrators may change it too; null: only system administrators may.',
+  description: 'The owning project, whose admins can also change the schema. If null, only system administrators can.',
 };
 
 export class CreateSchemaDto {
-  @ApiProperty({ ...name, description: 'Names one schema.' })
+  @ApiProperty({ ...name, description: 'A unique name for the schema.' })
   @IsName()
   readonly name: string;
 
@@ -54,10 +55,11 @@ export class CreateSchemaDto {
 
   @ApiPropertyOptional({
     ...ownerProperty,
-    // The body that /docs proposes works as it is.
+    // Null, so that the example request in /docs works unmodified.
     example: null,
     description:
-      'The project whose administrators may change it too: one that you administer. System administrators may leave it out.',
+      'The owning project, whose admins can also change the schema. You must be an admin of it. Optional for ' +
+      'system administrators.',
   })
   @IsOptional()
   @IsString()
@@ -69,10 +71,10 @@ export class CreateSchemaDto {
 }
 
 export class ListSchemasQuery extends SearchQuery {
-  @TakesDeleted('List the deleted schemas that you can bring back, and no others.')
+  @TakesDeleted('Lists only the deleted schemas that you can restore.')
   readonly deleted?: boolean;
 
-  @ApiPropertyOptional({ description: 'Only those that belong to this project.' })
+  @ApiPropertyOptional({ description: 'Only return schemas owned by this project.' })
   @IsOptional()
   @IsString()
   @MaxLength(200)
@@ -80,7 +82,7 @@ export class ListSchemasQuery extends SearchQuery {
 }
 
 export class RestoreSchemaDto {
-  @ApiPropertyOptional({ ...name, description: 'Another name, if somebody has taken the old one.' })
+  @ApiPropertyOptional({ ...name, description: 'A new name, in case the old one has been reused.' })
   @ValidateIf((_dto, value) => value !== undefined)
   @IsName()
   readonly name?: string;
@@ -95,7 +97,7 @@ export class SchemaReferenceDto {
   @ApiProperty({ example: exampleSchemaId })
   readonly schemaId: string;
 
-  @ApiProperty({ type: 'integer', example: 3, description: 'Its version now.' })
+  @ApiProperty({ type: 'integer', example: 3, description: 'The current version of the referenced schema.' })
   readonly version: number;
 }
 
@@ -112,7 +114,7 @@ export class SchemaDto extends RestorableDto {
   @ApiProperty({
     type: String,
     nullable: true,
-    description: 'The absolute `$id` by which other schemas refer to it.',
+    description: 'The absolute `$id` that other schemas use to reference this one.',
     example: exampleSchema.$id,
   })
   readonly schemaUri: string | null;
@@ -126,7 +128,7 @@ export class SchemaDto extends RestorableDto {
   @AnyJson(schemaContent)
   readonly content: JsonValue;
 
-  @ApiProperty({ type: [SchemaReferenceDto], description: 'The stored schemas that it refers to itself.' })
+  @ApiProperty({ type: [SchemaReferenceDto], description: 'The stored schemas that this one references directly.' })
   readonly references: readonly SchemaReferenceDto[];
 
   @ApiProperty(ownerProperty)
@@ -135,12 +137,12 @@ export class SchemaDto extends RestorableDto {
 
 export class ContentErrorDto extends PickType(InputErrorDto, ['missing', 'types', 'pattern']) {
   @ApiProperty({
-    description: 'JSON pointer (RFC 6901) to the wrong place, from the object that has the member `content`.',
+    description: 'A JSON Pointer (RFC 6901) to the invalid value, relative to the object that contains `content`.',
     example: '/content/port',
   })
   readonly pointer: string;
 
-  @ApiProperty({ description: 'The keyword of the schema that is broken.', example: 'maximum' })
+  @ApiProperty({ description: 'The schema keyword that failed.', example: 'maximum' })
   readonly keyword: string;
 
   @ApiProperty({ example: 'must be at most 65535, is 70000' })
@@ -151,7 +153,8 @@ export class WrittenSchemaDto extends SchemaDto {
   @ApiProperty({
     type: [ContentErrorDto],
     description:
-      'What is accepted and does nothing, though it looks as if: keywords that the draft does not know or ignores beside `$ref`, and formats that are not checked. The first 20.',
+      'Up to 20 parts of the schema that are accepted but have no effect: keywords that the draft does not ' +
+      'define or ignores next to `$ref`, and formats that are not validated.',
   })
   readonly warnings: readonly ContentErrorDto[];
 }
@@ -172,7 +175,12 @@ export class SchemaVersionDto {
   @ApiProperty({ type: String, nullable: true, example: '0c7e2f5e-5f0e-4f52-9b2e-3a4f1f1b7c11' })
   readonly createdBy: string | null;
 
-  @ApiProperty({ type: String, nullable: true, example: null, description: 'Why, in the words of whoever changed it.' })
+  @ApiProperty({
+    type: String,
+    nullable: true,
+    example: null,
+    description: 'The reason for the change, as given by its author.',
+  })
   readonly note: string | null;
 }
 
@@ -185,9 +193,9 @@ export class VerdictDto {
   @ApiProperty({ example: false })
   readonly valid: boolean;
 
-  @ApiProperty({ type: [ContentErrorDto], description: 'Empty when the content is valid. At most 100.' })
+  @ApiProperty({ type: [ContentErrorDto], description: 'Up to 100 validation errors. Empty if the content is valid.' })
   readonly errors: readonly ContentErrorDto[];
 
-  @ApiPropertyOptional({ example: true, description: 'Set if the content has more errors than are listed.' })
+  @ApiPropertyOptional({ example: true, description: 'Present if there are more errors than are listed.' })
   readonly hasMoreErrors?: boolean;
 }

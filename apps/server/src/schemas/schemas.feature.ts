@@ -8,13 +8,13 @@ import { restoreSchema } from './commands/restore-schema.command';
 import { schemaPermissions } from './schemas.permissions';
 import { referenceOfSchema, referenceToSchema, schemaReferences, schemas, schemaVersions } from './schemas.table';
 
-/** The commands that change or delete a schema concern configs too, so `configs/` registers them. */
+/** The commands that update or delete a schema also affect configs, so `configs/` registers them. */
 export const schemasFeature: Feature = {
   tables: [schemas, schemaReferences, schemaVersions],
   commands: [createSchema, withNote(createSchema), createSchemaCircle, holdSchema, restoreSchema, removeSchema],
   references: [referenceOfSchema, referenceToSchema],
   permissions: schemaPermissions,
   subjects: { schema: (state, schemaId) => state.of(schemas).get(schemaId)?.name },
-  tags: { Schemas: 'JSON Schemas that configs are checked against.' },
+  tags: { Schemas: 'JSON Schemas that configs are validated against.' },
   module: async () => (await import('./schemas.module.js')).SchemasModule,
 };

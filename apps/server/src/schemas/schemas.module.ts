@@ -19,7 +19,7 @@ import { SchemaValidator } from './validation/schema-validator';
 export class SchemasModule implements OnModuleDestroy {
   constructor(private readonly validator: SchemaValidator) {}
 
-  /** Its threads would keep the process alive. */
+  /** The validator's worker threads would otherwise keep the process alive. */
   async onModuleDestroy(): Promise<void> {
     await this.validator.close();
   }

@@ -1,9 +1,9 @@
 import type { Permission, PermissionRule } from '../consensus/command';
 import { requireNewOwner, requireSchemaAdmin } from './schema-owner.rules';
 
-/** A system administrator, or an administrator of the project in `projectId`, to which the schema will belong. */
+/** A system administrator, or an admin of the project in `projectId` that will own the schema. */
 export const schemaMaker: Permission = { rule: 'schema-maker' };
-/** A system administrator, or an administrator of the project to which the schema belongs. */
+/** A system administrator, or an admin of the project that owns the schema. */
 export const schemaAdmin: Permission = { rule: 'schema-admin' };
 
 export const schemaPermissions: readonly PermissionRule[] = [

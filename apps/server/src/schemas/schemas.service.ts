@@ -32,10 +32,10 @@ import type { ValidationError } from './validation/validation.types';
 import type { VersionsQuery } from './version-page';
 import { presentContent, versionPage } from './version-page';
 
-/** A schema as the API shows it. */
+/** A schema as returned by the API. */
 export type SchemaAnswer = ReturnType<typeof withOwner> & { readonly content: JsonValue | JsonText };
 
-/** The written schema, with warnings about keywords that have no effect. */
+/** The response to a write, with warnings about keywords that have no effect. */
 export type WrittenSchema = SchemaAnswer & { readonly warnings: readonly ValidationError[] };
 
 @Injectable()
@@ -61,7 +61,7 @@ export class SchemasService {
     for (const row of rows) if (projectId === undefined || ownerOf(this.consensus.state, row) === projectId) yield row;
   }
 
-  /** Those that the caller may bring back. */
+  /** Lists the deleted schemas that the caller may restore. */
   #listDeleted(query: ListSchemasQuery, context: RequestContext): Page<SchemaAnswer> {
     const { state } = this.consensus;
     const restorable = function* (after: string | undefined) {
@@ -102,12 +102,12 @@ export class SchemasService {
       return { ...identity, content, draft, schemaUri, references, closure, ...noteOf(dto) };
     };
     const { result } = await proposeChecked(this.consensus, commandFor(createSchema, dto), prepare, context);
-    // A repeated request has the same body, so its content is the one that was stored.
+    // A retried request has the same body, so `dto.content` is also the stored content.
     const stored = { ...withOwner(this.consensus.state, result), content: dto.content };
     return { ...stored, warnings: warnings ?? (await this.checks.warningsOf(dto.content)) };
   }
 
-  /** Creates schemas that refer to each other, all or none. */
+  /** Atomically creates schemas that reference each other. */
   async createCircle(
     wanted: readonly Pick<CreateSchemaDto, 'name' | 'content'>[],
     { note, projectId }: MayHaveNote & Pick<CreateSchemaDto, 'projectId'>,

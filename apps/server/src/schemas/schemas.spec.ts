@@ -18,7 +18,7 @@ const aSchema = (over: object = {}) => ({
 });
 const ids = (rows: readonly { readonly id: string }[]) => rows.map(({ id }) => id).sort();
 
-/** b and c refer to a, d refers to b and c, and a refers back to d. */
+/** Creates a cycle: b and c reference a, d references b and c, and a references d. */
 function aCircle() {
   const machine = aConfigMachine();
   addSchema(machine, 'a');
@@ -31,8 +31,8 @@ function aCircle() {
   return machine;
 }
 
-describe('creating a schema', () => {
-  it('stores version 1 and keeps it in the history', () => {
+describe('createSchema', () => {
+  it('stores version 1 and adds it to the history', () => {
     const machine = aConfigMachine();
     const { changes, outcome, events } = machine.append(createSchema, aSchema(), root);
     expect(outcome).toMatchObject({ status: 'applied', result: { id: 'a', version: 1, references: [] } });
@@ -42,32 +42,32 @@ describe('creating a schema', () => {
   });
 
   it.each([
-    ['a taken name', { schemaId: 'b' }, 'name-taken'],
-    ['a taken $id', { schemaId: 'b', name: 'b', schemaUri: 'https://example.com/x' }, 'schema-id-taken'],
+    ['a duplicate name', { schemaId: 'b' }, 'name-taken'],
+    ['a duplicate $id', { schemaId: 'b', name: 'b', schemaUri: 'https://example.com/x' }, 'schema-id-taken'],
     [
-      'a reference that changed',
+      'a reference that changed after validation',
       { schemaId: 'b', name: 'b', closure: [{ schemaId: 'x', version: 2 }] },
       'schema-changed',
     ],
     [
-      'a reference that is gone',
+      'a reference to a deleted schema',
       { schemaId: 'b', name: 'b', closure: [{ schemaId: 'y', version: 1 }] },
       'schema-changed',
     ],
-  ])('refuses %s', (_what, over, code) => {
+  ])('rejects %s', (_what, over, code) => {
     const machine = aConfigMachine();
     addSchema(machine, 'x');
     machine.run(createSchema, aSchema(), root);
     expect(machine.refused(createSchema, aSchema(over), root)).toBe(code);
   });
 
-  it('refuses everybody but system administrators', () => {
+  it('requires a system administrator for a schema without a project', () => {
     const machine = aConfigMachine();
     expect(machine.refused(createSchema, aSchema(), { actor: 'admin' })).toBe('forbidden');
     expect(machine.refused(createSchema, aSchema(), { actor: 'nobody' })).toBe('unauthenticated');
   });
 
-  it('leaves no trace of a proposal that has to be checked again', () => {
+  it('stores no outcome for a proposal that needs revalidation', () => {
     const machine = aConfigMachine();
     const stale = aSchema({ closure: [{ schemaId: 'x', version: 1 }] });
     const { changes } = machine.append(createSchema, stale, { ...root, id: 'the same command' });
@@ -77,8 +77,8 @@ describe('creating a schema', () => {
   });
 });
 
-describe('references between schemas', () => {
-  it('are followed in both directions, through a circle too', () => {
+describe('schema references', () => {
+  it('are followed in both directions, including through cycles', () => {
     const { state } = aCircle();
     expect(ids(referencesOf(state, 'd'))).toEqual(['a', 'b', 'c', 'd']);
     expect(ids(dependentsOf(state, 'd'))).toEqual(['a', 'b', 'c', 'd']);
@@ -86,7 +86,7 @@ describe('references between schemas', () => {
     expect(ids(closureOf(state, 'b'))).toEqual(['a', 'b', 'c', 'd']);
   });
 
-  it('give a bundle in which the schema is found by those that refer back to it, and only then', () => {
+  it('include the root schema in its bundle only if it is part of a cycle', () => {
     const { state } = aCircle();
     expect(
       bundleOf(state, 'a')
@@ -99,7 +99,7 @@ describe('references between schemas', () => {
     expect(bundleOf(plain.state, 'b').references.map(({ key }) => key)).toEqual(['a@1']);
   });
 
-  it('are shown with the versions of now', () => {
+  it('are reported with their current versions', () => {
     const { state } = aCircle();
     expect(summaryOf(state, requireSchema(state, 'b')).references).toEqual([{ schemaId: 'a', version: 2 }]);
   });
@@ -114,8 +114,8 @@ describe('references between schemas', () => {
   });
 });
 
-describe('the catalogue of an inspection', () => {
-  it('keeps giving what it gave first, and knows the versions of that', () => {
+describe('SchemaCatalogue', () => {
+  it('keeps returning the version from the first lookup after the schema changes', () => {
     const machine = aConfigMachine();
     addSchema(machine, 'a');
     const catalogue = new SchemaCatalogue(machine.state);

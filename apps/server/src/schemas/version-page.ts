@@ -11,24 +11,27 @@ import { largestVersion } from './expected-version';
 export class VersionsQuery extends PageQuery {
   @TakesTrueOrFalse(
     'true',
-    'false: the items have no `content`, and a page always has as many items as `limit` allows.',
+    'If false, items do not include `content`, and pages are limited only by `limit`, not by response size.',
   )
   readonly content?: TrueOrFalse;
 }
 
-/** The most that a row takes in the response besides its content. */
+/** Upper bound on the size of a row in the response, excluding its content. */
 const overheadBytes = 700;
 
-/** A row of a history: one version of something, with its canonical text. */
+/** A row of a version history. */
 interface VersionRow extends ObjectLiteral {
   readonly version: number;
 }
 
-/** The content of a row in the response; undefined if it was not requested. */
+/** Wraps stored content for the response. Undefined means that it was not requested. */
 export const presentContent = (content: string | null | undefined): JsonText | null | undefined =>
   typeof content === 'string' ? new JsonText(content) : content;
 
-/** One page of a history, newest version first. History is append-only: several queries see the same rows. */
+/**
+ * Reads one page of a version history, newest first. The history is append-only, so consecutive queries see the same
+ * rows.
+ */
 export async function versionPage<Row extends VersionRow, Item>(
   repository: Repository<Row>,
   of: FindOptionsWhere<Row>,
@@ -67,7 +70,7 @@ interface VersionSize {
   readonly bytes: number;
 }
 
-/** Reads the sizes before the texts, so that no more is loaded into memory than the response may contain. */
+/** Reads the sizes before the contents, so that no more is loaded into memory than fits in the response. */
 function sizesOf<Row extends VersionRow>(
   repository: Repository<Row>,
   of: FindOptionsWhere<Row>,
@@ -85,7 +88,7 @@ function sizesOf<Row extends VersionRow>(
   return sizes.getRawMany<VersionSize>();
 }
 
-/** Always at least one. */
+/** Returns the leading rows that fit in `maxBytes`, but at least one. */
 function fitting<Size extends { readonly bytes: number }>(sizes: readonly Size[], maxBytes: number): readonly Size[] {
   let bytes = 0;
   const end = sizes.findIndex((size, place) => (bytes += size.bytes + overheadBytes) > maxBytes && place > 0);

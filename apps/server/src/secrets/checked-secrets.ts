@@ -11,13 +11,13 @@ import { knowsSecrets, secretOf } from './secret.rules';
 import { SecretValues } from './secret-values';
 
 export interface FilledContent {
-  /** Only for the validator: with the values. */
+  /** The content with secrets resolved. Must only be passed to the validator. */
   readonly text: string;
-  /** What the command says about them: names and versions. */
+  /** The names and versions of the secrets, as JSON for the command payload. */
   readonly secrets: string;
 }
 
-/** Lets schemas see the values of secrets, and nobody else. */
+/** Resolves secret references for schema validation without exposing their values. */
 @Injectable()
 export class CheckedSecrets {
   constructor(
@@ -25,7 +25,7 @@ export class CheckedSecrets {
     private readonly values: SecretValues,
   ) {}
 
-  /** Undefined for a content that refers to none. Rejects if it refers to one that the project does not have. */
+  /** Returns undefined if the content has no secret references. Rejects if a referenced secret does not exist. */
   fill(projectId: string, content: string): FilledContent | undefined {
     const { state } = this.consensus;
     if (!mayRefer(content) || !knowsSecrets(state, projectId)) return undefined;
@@ -43,8 +43,8 @@ export class CheckedSecrets {
   }
 
   /**
-   * The verdict on a content that nobody stores. Whoever may only read can ask for it, so no value is looked at: in the place of a
-   * secret every text is right.
+   * Validates content that will not be stored. Viewers can request this, so real values are never used: a secret
+   * reference is valid wherever a string is.
    */
   async verdict(
     projectId: string,
@@ -56,7 +56,7 @@ export class CheckedSecrets {
     const checked = await validate(new JsonText(withValues(content, () => 'a secret')));
     const secrets = secretsAt(content, checked.errors);
     const errors = this.#missingSecrets(projectId, content);
-    // A shortened pointer can stand for other values too. Their errors stay the same with another placeholder.
+    // A truncated pointer may also cover other values. Their errors do not change with a different placeholder.
     const isAmbiguous = ({ pointer }: ValidationError): boolean => secrets.has(pointer) && pointer.endsWith('…');
     const repeated = checked.errors.some(isAmbiguous)
       ? (await validate(new JsonText(withValues(content, () => 'secret')))).errors
@@ -67,19 +67,21 @@ export class CheckedSecrets {
     return { valid: errors.length === 0, errors };
   }
 
-  /** The first references to secrets that the project does not have: one more than a response lists. */
+  /** Returns errors for references to nonexistent secrets, up to one more than a response can list. */
   #missingSecrets(projectId: string, content: string): ValidationError[] {
     const known = new Set<string>();
     const exists = (name: string): boolean => {
       if (!known.has(name) && secretOf(this.consensus.state, projectId, name)) known.add(name);
       return known.has(name);
     };
-    // Finding pointers costs more than finding names, and most contents have no missing secret.
+    // Finding pointers costs more than finding names, and most contents have no missing secrets.
     if (!some(referencesIn(content), (name) => !exists(name))) return [];
     const errors: ValidationError[] = [];
     for (const { pointer, name } of placesOfSecrets(content)) {
       if (exists(name)) continue;
-      const message = `refers to the secret ${JSON.stringify(name)}, which does not exist: create it first. Each environment has separate secrets`;
+      const message =
+        `references the secret ${JSON.stringify(name)}, which does not exist. Create it first; each environment ` +
+        'has its own secrets';
       if (errors.push({ pointer: `/content${pointer}`, keyword: '$secret', message, missing: name }) > mostErrors)
         break;
     }
@@ -92,7 +94,7 @@ function some<Item>(items: Iterable<Item>, test: (item: Item) => boolean): boole
   return false;
 }
 
-/** The names of the secrets that these errors point to, by pointer. */
+/** Maps the pointers of these errors to the secrets at those locations. */
 function secretsAt(content: string, errors: readonly InputError[]): ReadonlyMap<string, string> {
   const names = new Map<string, string>();
   if (errors.length === 0) return names;
@@ -104,7 +106,7 @@ function secretsAt(content: string, errors: readonly InputError[]): ReadonlyMap<
   return names;
 }
 
-/** Awaits a check of the content with its values. What it rejects with quotes none of them. */
+/** Awaits the validation of resolved content and redacts secret values from its errors. */
 export async function hidingValues<Result>(content: string, check: Promise<Result>): Promise<Result> {
   try {
     return await check;
@@ -117,7 +119,7 @@ export async function hidingValues<Result>(content: string, check: Promise<Resul
   }
 }
 
-/** A message about a secret says which rule its value breaks, and no more. */
+/** Replaces each error about a secret with one that names only the failed keyword. */
 export function withoutValues<Error extends InputError>(content: string, errors: readonly Error[]): readonly Error[] {
   const names = secretsAt(content, errors);
   return errors.map((error) => {
@@ -125,6 +127,9 @@ export function withoutValues<Error extends InputError>(content: string, errors:
     if (name === undefined) return error;
     const rule = error.keyword === undefined ? 'the schema' : `${JSON.stringify(error.keyword)} in the schema`;
     const { types: _types, pattern: _pattern, ...known } = error;
-    return { ...known, message: `is the secret ${JSON.stringify(name)}, whose value does not fit ${rule}` } as Error;
+    return {
+      ...known,
+      message: `is the secret ${JSON.stringify(name)}, whose value does not satisfy ${rule}`,
+    } as Error;
   });
 }

@@ -5,7 +5,7 @@ import { placesOfSecrets, secretsIn, withValues } from './secret-references';
 
 const reference = (name: string): JsonValue => ({ $secret: name });
 
-describe('references to secrets', () => {
+describe('secret references', () => {
   it.each([
     [{ password: reference('db') }, ['db']],
     [
@@ -17,9 +17,9 @@ describe('references to secrets', () => {
     [{ $secret: 7 }, []],
     [{ text: '{"$secret":"db"}' }, []],
     [{ text: '{', $secret: 'db' }, []],
-  ])('%j', (content, names) => expect(secretsIn(canonicalText(content))).toEqual(names));
+  ])('are found in %j', (content, names) => expect(secretsIn(canonicalText(content))).toEqual(names));
 
-  it('get their values exactly where they stand, whatever texts are around them', () => {
+  it('are resolved only where they occur as values, even among look-alike strings', () => {
     const text = fc.oneof(
       fc.string({ unit: 'grapheme' }),
       fc.constantFrom('{"$secret":"a"}', '{', '"', '\\', '$secret'),

@@ -3,8 +3,7 @@ import type { ValuePlace } from '../common/json/shortened-pointers';
 import { findValues } from '../common/json/shortened-pointers';
 
 /**
- * `{"$secret": "name"}` in canonical text. These characters cannot stand inside a text of JSON, where the quotes would have
- * backslashes.
+ * Matches `{"$secret":"name"}` in canonical JSON. It cannot match inside a string, where the quotes would be escaped.
  */
 const reference = /\{"\$secret":"((?:[^"\\]|\\.){1,1000})"\}/g;
 
@@ -12,20 +11,20 @@ const nameIn = (written: string): string => (written.includes('\\') ? (JSON.pars
 
 export const mayRefer = (content: string): boolean => content.includes('{"$secret":"');
 
-/** The names that a content refers to, each once. */
+/** Returns the distinct names of the referenced secrets, sorted. */
 export function secretsIn(content: string): readonly string[] {
   if (!mayRefer(content)) return [];
   return [...new Set(referencesIn(content))].sort();
 }
 
-/** The name of every reference, repeats included. */
+/** Yields the name of every reference, including duplicates. */
 export function* referencesIn(content: string): Generator<string, void> {
   for (const [, written = ''] of content.matchAll(reference)) yield nameIn(written);
 }
 
-/** The canonical text with a value in the place of each reference. */
+/** Replaces each reference in canonical JSON with its value. */
 export function withValues(content: string, valueOf: (name: string) => string): string {
-  // A content can refer to the same secret tens of thousands of times.
+  // Cache the serialized values: a content can reference the same secret tens of thousands of times.
   const texts = new Map<string, string>();
   return content.replaceAll(reference, (_whole, written: string) => {
     const value = valueOf(nameIn(written));
@@ -39,7 +38,7 @@ export interface ReferencePlace extends Omit<ValuePlace, 'at'> {
   readonly name: string;
 }
 
-/** Where the references of a content are. Pointers are shortened the same way as those of validation errors. */
+/** Yields the location of each reference. Pointers are truncated in the same way as in validation errors. */
 export function* placesOfSecrets(content: string): Generator<ReferencePlace, void> {
   const matches = content.matchAll(reference);
   let match = matches.next().value;

@@ -12,7 +12,7 @@ import { secrets } from './secrets.table';
 
 const key = (kid: string): string => `${kid}:${kid.repeat(32)}`;
 
-/** Secrets of several projects, each encrypted with the key that is named beside it. */
+/** Creates the given secrets, each encrypted with the named key. */
 function aVault(given: readonly (readonly [projectId: string, name: string, kid: string])[]) {
   const machine = aConfigMachine();
   machine.state.clusterVersion = newestClusterVersion;
@@ -35,14 +35,14 @@ function aVault(given: readonly (readonly [projectId: string, name: string, kid:
   return { machine, leaderWith, kids, lines };
 }
 
-describe('a new key of SECRETS_KEYS', () => {
-  it('encrypts all secrets, those of deleted projects too, and the log says when the old one can go', async () => {
+describe('SecretReencryption', () => {
+  it('re-encrypts all secrets, including those of deleted projects, and logs when it is done', async () => {
     const many = Array.from({ length: 30 }, (_, n) => ['p1', `s${n}`, 'a'] as const);
     const { machine, leaderWith, kids, lines } = aVault([...many, ['p2', 'db', 'a']]);
     machine.run(deleteProject, { projectId: 'p2', ifMatch: null }, root);
     const leader = leaderWith(`${key('b')},${key('a')}`);
     await leader.perform();
-    expect(lines).toEqual(['secrets are being encrypted with the key "b"']);
+    expect(lines).toEqual(['re-encrypting secrets with the key "b"']);
     for (let round = 0; round < 3; round += 1) await leader.perform();
     expect(new Set(kids())).toEqual(new Set(['b']));
     expect(lines.slice(1)).toEqual(['all secrets are encrypted with the key "b"']);
@@ -51,7 +51,7 @@ describe('a new key of SECRETS_KEYS', () => {
     expect([machine.index, lines.length]).toEqual([before, 2]);
   });
 
-  it('is held up by no secret whose key is lost, and the log names that key', async () => {
+  it('skips secrets whose key is missing and logs that key', async () => {
     const { leaderWith, kids, lines } = aVault([
       ['p1', 'db', 'lost'],
       ['p1', 'mail', 'a'],
@@ -59,6 +59,8 @@ describe('a new key of SECRETS_KEYS', () => {
     const leader = leaderWith(`${key('b')},${key('a')}`);
     for (let round = 0; round < 3; round += 1) await leader.perform();
     expect(kids()).toEqual(['lost', 'b']);
-    expect(lines.slice(1)).toEqual(['warning: SECRETS_KEYS has no key "lost", which secrets are still encrypted with']);
+    expect(lines.slice(1)).toEqual([
+      'warning: some secrets are still encrypted with a key that is missing from SECRETS_KEYS: "lost"',
+    ]);
   });
 });

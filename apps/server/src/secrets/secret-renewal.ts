@@ -15,19 +15,19 @@ const lookMs = 5_000;
 const atOnce = 20;
 
 interface Found {
-  /** Encrypted with the newest key. */
+  /** Already re-encrypted with the newest key. */
   readonly items: ResealSecrets['items'][number][];
   /** The names of keys that this node does not have. */
   readonly lostKeys: Set<string>;
   count: number;
 }
 
-/** Encrypts secrets with the newest key, and says when the old one can go. */
+/** A leader task that re-encrypts secrets with the newest key, and logs when old keys can be removed. */
 @Injectable()
 export class SecretRenewal implements LeaderTask, OnModuleInit {
-  readonly name = 'encrypt secrets with the newest key';
+  readonly name = 're-encrypt secrets with the newest key';
   #lookedAt = 0;
-  /** The last line in the log, which is not repeated. */
+  /** Used to avoid logging the same message repeatedly. */
   #said = '';
 
   constructor(
@@ -50,17 +50,17 @@ export class SecretRenewal implements LeaderTask, OnModuleInit {
     const { items, lostKeys, count } = this.#find(newestKey);
     if (items.length < atOnce) this.#lookedAt = now;
     if (items.length > 0) {
-      this.#say('info', `secrets are being encrypted with the key "${newestKey}"`);
+      this.#say('info', `re-encrypting secrets with the key "${newestKey}"`);
       await this.consensus.executeAsSystem(resealSecrets, { items });
     } else if (lostKeys.size > 0) {
       const keys = Array.from(lostKeys, (kid) => `"${kid}"`).join(', ');
-      this.#say('warn', `SECRETS_KEYS has no key ${keys}, which secrets are still encrypted with`);
+      this.#say('warn', `some secrets are still encrypted with a key that is missing from SECRETS_KEYS: ${keys}`);
     } else if (count > 0) this.#say('info', `all secrets are encrypted with the key "${newestKey}"`);
   }
 
   #find(newestKey: string): Found {
     const found: Found = { items: [], lostKeys: new Set(), count: 0 };
-    // Those of deleted projects too, because these may come back.
+    // Include soft-deleted projects, because they can be restored.
     for (const secret of this.consensus.state.withDeleted(secrets).all()) {
       if (secret.sealed === null) continue;
       found.count += 1;

@@ -22,8 +22,8 @@ function aVault() {
   return { machine, consensus, values, put, secret };
 }
 
-describe('the values of secrets', () => {
-  it('are encrypted for their place and version alone', () => {
+describe('SecretValues', () => {
+  it('binds the ciphertext to the project, name and version', () => {
     const { values, put, secret } = aVault();
     put(1, 'one');
     expect(JSON.stringify(secret())).not.toContain('one');
@@ -32,7 +32,7 @@ describe('the values of secrets', () => {
       expect(() => values.open({ ...secret(), ...other })).toThrow('SECRETS_KEYS');
   });
 
-  it('stay with the version of a config that they belong to', () => {
+  it('resolves each config version with the secret version that it references', () => {
     const { machine, values, put } = aVault();
     put(1, 'one');
     addSchema(machine, 'any', { content: 'true' });
@@ -47,14 +47,14 @@ describe('the values of secrets', () => {
     ]);
   });
 
-  it('are also known for what is deleted and may come back, and for what has changed since', () => {
+  it('resolves configs of deleted projects and config versions from before a rotation', () => {
     const { machine, consensus, put } = aVault();
     put(1, 'one');
     addSchema(machine, 'any', { content: 'true' });
     const config = { projectId: 'p1', key: 'app', schemaId: 'any', closure: [{ schemaId: 'any', version: 1 }] };
     machine.run(createConfig, { ...config, content: '{"$secret":"db"}', secrets: '{"db":1}' }, root);
     const first = machine.state.of(configs).get('p1', 'app')!;
-    // After a restart nobody has heard of the first value.
+    // A new instance, as after a restart, has not seen the event for the first value.
     const { values } = secretsOf(consensus, machine.events);
     put(2, 'two');
     machine.run(deleteProject, { projectId: 'p1', ifMatch: null }, root);
@@ -62,7 +62,7 @@ describe('the values of secrets', () => {
     expect([first, last].map((row) => values.fill(row).content)).toEqual(['"one"', '"two"']);
   });
 
-  it('are read with every key that is there, and encrypted anew with the first', () => {
+  it('decrypts with any configured key and encrypts with the first', () => {
     const { machine, consensus, put, secret } = aVault();
     put(1, 'one');
     const later = secretsOf(consensus, machine.events, `b:${'n'.repeat(32)},${secretsKeys}`).values;
@@ -77,11 +77,11 @@ describe('the values of secrets', () => {
     expect(() => without.requireKeys('p1', referring)).toThrow(expect.objectContaining(refusal));
     const mistyped = secretsOf(consensus, machine.events, `b:${'N'.repeat(32)}`).values;
     expect(() => mistyped.requireKeys('p1', referring)).toThrow('has a different value in SECRETS_KEYS');
-    // Whoever needs no lost secret is served.
+    // Configs that do not need the undecryptable secret are still served.
     expect(() => without.requireKeys('p1', () => [{}, { secrets: '{"mail":1}' }])).not.toThrow();
   });
 
-  it('are kept for a limited number of names', () => {
+  it('limits the number of secret names per project', () => {
     const { machine } = aVault();
     const put = (name: string) => {
       const value = { name, version: 1, sealed: 'a~', expectedVersion: null, checkedIndex: machine.index };
@@ -91,7 +91,7 @@ describe('the values of secrets', () => {
     expect(put('one-more')).toMatchObject({ status: 'rejected', code: 'too-many-secrets' });
   });
 
-  it('get no new one that would change more than two thousand configs at once, and a thousand is enough for one more', async () => {
+  it('limits a secret to 1,000 referencing configs, and a rotation to 2,000', async () => {
     const { machine, put, secret } = aVault();
     put(1, 'one');
     addSchema(machine, 'any', { content: 'true' });
@@ -115,7 +115,7 @@ describe('the values of secrets', () => {
     expect(secret().version).toBe(2);
   });
 
-  it('get no new one that would change more than 64 MiB of configs at once, and 16 MiB are enough for one more', async () => {
+  it('limits a secret to 16 MiB of referencing configs, and a rotation to 64 MiB', async () => {
     const { machine, put } = aVault();
     put(1, 'one');
     addSchema(machine, 'any', { content: 'true' });

@@ -17,23 +17,26 @@ import type { MayUseSecrets } from './secret.rules';
 import { secretOf, versionsIn } from './secret.rules';
 import { secrets } from './secrets.table';
 
-/** A version of a config, or a part of it. */
+/** The parts of a config version needed to resolve its secret references. */
 interface Referring extends MayUseSecrets {
   readonly projectId: string;
   readonly content: string;
 }
 
-/** Enough for the entries of one batch. */
+/** Large enough for the log entries of one batch. */
 const recentBytes = 32 * 1024 ** 2;
 
-/** Encrypts the values of secrets, and puts them into configs for services, which are the only ones to get them. */
+/** Encrypts secret values and resolves secret references in configs. Only services receive resolved configs. */
 @Injectable()
 export class SecretValues {
   readonly #longestContent: number;
-  /** Rows never change: a new value is a new object. */
+  /** Rows are immutable, so they can be cache keys: a rotation creates a new row object. */
   readonly #opened = new WeakMap<SecretEntity, string | undefined>();
   readonly #filled = new WeakMap<Referring, Referring>();
-  /** For whoever holds a config that has changed since, or is told of a change when the state is already ahead of it. */
+  /**
+   * Recent secret versions, for readers that hold an older config row, and for listeners that handle an event after the
+   * state has moved on.
+   */
   readonly #recent = new LRUCache<string, SecretEntity>({
     maxSize: recentBytes,
     sizeCalculation: ({ sealed }) => 300 + (sealed?.length ?? 0),
@@ -55,7 +58,7 @@ export class SecretValues {
     return this.keyring.encrypt(value, purposeOf(place));
   }
 
-  /** Rejects if one of these configs refers to a secret of the project that this node cannot decrypt. */
+  /** Rejects if any of the configs references a secret that this node cannot decrypt. */
   requireKeys(projectId: string, referring: () => Iterable<MayUseSecrets>): void {
     const lost: SecretEntity[] = [];
     for (const { row } of this.consensus.state.of(secrets).walk('byProject', [projectId]))
@@ -72,7 +75,7 @@ export class SecretValues {
     return this.tryOpen(secret) ?? this.#refuseUndecryptable(secret);
   }
 
-  /** Undefined without its key. */
+  /** Returns undefined if this node lacks the encryption key. */
   tryOpen(secret: SecretEntity): string | undefined {
     if (!this.#opened.has(secret))
       this.#opened.set(secret, this.keyring.decrypt(secret.sealed ?? '', purposeOf(secret)));
@@ -80,8 +83,8 @@ export class SecretValues {
   }
 
   /**
-   * The config as services get it, with the values that belong to this version: the same row, if it refers to no secret. Rejects
-   * without the key.
+   * Returns the config with its references resolved to the secret versions that it was stored with. Returns the same
+   * row if it has no references. Rejects if an encryption key is missing.
    */
   fill<Row extends Referring>(row: Row): Row {
     if (!row.secrets) return row;
@@ -93,7 +96,7 @@ export class SecretValues {
     );
     const filled = {
       ...row,
-      // Built on each access and never stored: a config of a few hundred bytes can expand to a megabyte.
+      // Computed on each access and never cached: a config of a few hundred bytes can expand to a megabyte.
       get content(): string {
         return withValues(row.content, (name) => values.get(name) ?? '');
       },
@@ -103,8 +106,9 @@ export class SecretValues {
   }
 
   /**
-   * Undefined without the key: then the route says what is wrong. Callers that store the result pass `maxGrowth`, and
-   * also get undefined if the values add more characters than that.
+   * Like `resolve`, but returns undefined if an encryption key is missing, so that the route can report the error.
+   * Callers that cache the result pass `maxGrowth`, and also get undefined if the values would add more characters than
+   * that.
    */
   tryFill<Row extends Referring>(row: Row, maxGrowth?: number): Row | undefined {
     if (!row.secrets) return row;
@@ -126,7 +130,10 @@ export class SecretValues {
     return false;
   }
 
-  /** With an empty text in the place of each secret that this node has no key for. `lost`: the names of these. */
+  /**
+   * Resolves references, substituting an empty string for each secret that this node cannot decrypt. `undecryptable`
+   * lists those secrets.
+   */
   fillOthers(row: Referring): { readonly content: string; readonly lost: ReadonlySet<string> } {
     const versions = versionsIn(row);
     const lost = new Set<string>();
@@ -139,15 +146,15 @@ export class SecretValues {
   }
 
   #secretOf(projectId: string, name: string, version: number): SecretEntity {
-    // Configs of deleted projects have to stay valid too, because they may come back.
+    // Include soft-deleted projects: their configs must stay valid, because they can be restored.
     const present = this.consensus.state.withDeleted(secrets).get(projectId, name);
     const secret = present?.version === version ? present : this.#recent.get(purposeOf({ projectId, name, version }));
-    return secret ?? reject('secret-not-found', `Version ${version} of the secret ${name} is gone.`);
+    return secret ?? reject('secret-not-found', `Version ${version} of the secret ${name} is no longer available.`);
   }
 
   /**
-   * With the present values. `other`: values that are about to be stored. Rejects what would be longer than a content may be: a
-   * few references can stand for gigabytes.
+   * Resolves references with the current values, or with `pending` values that are about to be stored. Rejects a result
+   * over the content size limit, because a few references can expand to gigabytes.
    */
   fillText(state: StateView, projectId: string, content: string, other: Readonly<Record<string, string>> = {}): string {
     let characters = 0;
@@ -164,20 +171,22 @@ export class SecretValues {
 
   #present(state: StateView, projectId: string, name: string): string {
     const secret = secretOf(state, projectId, name);
-    return secret ? this.open(secret) : reject('secret-not-found', `There is no secret ${JSON.stringify(name)} here.`);
+    return secret
+      ? this.open(secret)
+      : reject('secret-not-found', `The secret ${JSON.stringify(name)} does not exist in this project.`);
   }
 
   #refuseUndecryptable({ name, sealed }: SecretEntity): never {
     const kid = kidOf(sealed ?? '');
     const cause = this.keyring.keyIds.some((key) => key.kid === kid)
-      ? 'which has a different value in SECRETS_KEYS of this node'
-      : 'which SECRETS_KEYS of this node does not have';
+      ? 'which has a different value in SECRETS_KEYS on this node'
+      : 'which is missing from SECRETS_KEYS on this node';
     const detail = `The secret ${name} is encrypted with the key ${JSON.stringify(kid)}, ${cause}.`;
     return reject('secrets-key-missing', { detail, retryAfterSeconds: 30 });
   }
 
   #refuseLength(): never {
     const allowed = `MAX_CONTENT_BYTES allows ${this.#longestContent} bytes`;
-    return reject('payload-too-large', `The content is too long with the values of its secrets: ${allowed}.`);
+    return reject('payload-too-large', `The content is too large after resolving its secrets: ${allowed}.`);
   }
 }

@@ -3,6 +3,6 @@ import type { SecretEntity } from './secret.entity';
 
 export const secretPut = defineEvent('secret.put')<{
   readonly secret: SecretEntity;
-  /** What it replaces. */
+  /** The replaced version, if any. */
   readonly before: SecretEntity | undefined;
 }>();

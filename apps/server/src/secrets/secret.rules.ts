@@ -5,10 +5,10 @@ import { mayRefer } from './secret-references';
 import type { SecretEntity } from './secret.entity';
 import { secrets } from './secrets.table';
 
-/** The same form as that of a config's key. */
+/** The same format as a config key. */
 export const secretNamePattern = /^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$/;
 
-/** The versions of the secrets that a content refers to, by name; as JSON in the row of its config. */
+/** The version of each secret that a config references, by name. Stored as JSON in the config's row. */
 export type SecretVersions = Readonly<Record<string, number>>;
 
 export interface MayUseSecrets {
@@ -18,19 +18,21 @@ export interface MayUseSecrets {
 export const versionsIn = ({ secrets: used }: MayUseSecrets): SecretVersions =>
   used ? (JSON.parse(used) as SecretVersions) : {};
 
-/** Searches the text instead of parsing it, because a config can use a thousand secrets. Names need no escapes. */
+/**
+ * Searches the text instead of parsing it, because a config can use a thousand secrets. Valid names need no escaping.
+ */
 export const usesSecret = (row: MayUseSecrets, name: string): boolean =>
   secretNamePattern.test(name) && (row.secrets?.includes(`"${name}":`) ?? false);
 
-/** Undefined for a deleted one too. */
+/** Returns undefined if the secret does not exist or was deleted. */
 export function secretOf(state: StateView, projectId: string, name: string): SecretEntity | undefined {
   const row = state.of(secrets).get(projectId, name);
   return row?.sealed === null ? undefined : row;
 }
 
 /**
- * Whether `{"$secret": "name"}` is a reference in this project: since it, or an environment beside it, got a first secret.
- * Elsewhere it is content like any other, as it always was.
+ * Returns whether `{"$secret": "name"}` is treated as a reference in this project. That starts with the first secret in
+ * the base project or any of its environments. Until then it is plain content, for backward compatibility.
  */
 export function knowsSecrets(state: StateView, projectId: string): boolean {
   const parentId = environmentOf(state, projectId)?.parentId ?? projectId;
@@ -45,8 +47,8 @@ function hasAny(state: StateView, projectId: string): boolean {
 }
 
 /**
- * For appliers: a content was checked with the secrets as they are. Otherwise two changes that are harmless each could break
- * its schema together. `secrets` is only left out where nothing refers to one.
+ * Called from `apply`. Rejects if a referenced secret has changed since validation, because two changes that are each
+ * valid could together violate the schema. `secrets` may be omitted only if the content has no references.
  */
 export function requireCurrentSecrets(
   state: StateView,

@@ -3,7 +3,7 @@ import { resealSecrets } from './commands/reseal-secrets.command';
 import { encryptedSecrets } from './encrypted-secrets';
 import { secretOfProject, secrets } from './secrets.table';
 
-/** The values, and who gets them. The routes are those of `configs/secrets/`, because a new value changes configs. */
+/** Stores and resolves secret values. The routes are registered separately, because a rotation also changes configs. */
 export const secretsFeature: Feature = {
   tables: [secrets],
   commands: [resealSecrets],

@@ -8,17 +8,17 @@ import { keyPattern } from '../configs/config.rules';
 import { longBodies, longBodyBytes } from '../common/json/long-bodies';
 import type { FilePart } from './file-part';
 
-/** A member of the file. */
+/** A schema or config from an import file. */
 export type FileMember =
   | { readonly kind: 'schema'; readonly name: string; readonly content: JsonValue }
   | { readonly kind: 'config'; readonly key: string; readonly schema: string; readonly content: JsonValue };
 
-const known = 'a file has the members format, project, schemas and configs';
+const known = 'the top-level fields are format, project, schemas and configs';
 const longestName = 200;
-/** Limited because all names are in memory while the file is read. */
+/** Limited because all names are held in memory while the file is read. */
 const mostMembers = 1_000_000;
 
-/** Checks the parts of a file. Rejects with the lines of all mistakes. */
+/** Validates the parts of a file and yields its entries. Rejects with all errors and their line numbers. */
 export async function* membersOf(
   parts: AsyncIterable<FilePart>,
   limits: ParseLimits,
@@ -32,7 +32,7 @@ export async function* membersOf(
       if (seen.has(pointer)) wrong('', 'appears twice');
       seen.add(pointer);
       if (seen.size > mostMembers)
-        reject('payload-too-large', `The file has more than ${mostMembers} members. Divide it.`);
+        reject('payload-too-large', `The file has more than ${mostMembers} entries. Split it into several files.`);
       const member = memberOf(part.path, value);
       if (member && errors.isEmpty) yield member;
     } catch (error) {
@@ -49,13 +49,14 @@ export async function* membersOf(
     }
   }
   if (!seen.has('/format') && errors.isEmpty)
-    errors.add({ pointer: '/format', keyword: 'required', message: `is required, and is 1: ${known}` });
+    errors.add({ pointer: '/format', keyword: 'required', message: `is required and must be 1; ${known}` });
   if (!errors.isEmpty) reject('validation-failed', { errors: errors.toArray() });
 }
 
 async function valueOf({ path, text, place }: FilePart, limits: ParseLimits): Promise<JsonValue> {
   try {
-    // A config has the form of a request body: a long one is read on the same thread, and its content stays text.
+    // A config entry has the same shape as a request body, so a large one is parsed by the same worker and its content
+    // stays text.
     const isLongConfig = path.length === 2 && path[0] === 'configs' && text.length >= longBodyBytes;
     if (isLongConfig) return (await longBodies.read({ bytes: Buffer.from(text), ...limits })) as JsonValue;
     return parseReceived(text, limits);
@@ -69,38 +70,38 @@ function memberOf([section, name]: readonly string[], value: JsonValue): FileMem
   if (name !== undefined) return section === 'schemas' ? schemaOf(name, value) : configOf(name, value);
   switch (section) {
     case 'format':
-      // Some tools write whole numbers with a decimal point.
+      // Some tools write integers with a decimal point.
       return value === 1 || (value instanceof KeptNumber && Number(value.text) === 1)
         ? undefined
-        : wrong('', 'must be 1, the only format there is');
+        : wrong('', 'must be 1, the only supported format');
     case 'project':
-      // The project of the export, for information only: the configs go to the project in the path.
+      // The exported project's name is informational. Configs are imported into the project in the URL.
       return typeof value === 'string' ? undefined : wrong('', 'must be a string');
     case 'schemas':
     case 'configs':
-      return value === null ? undefined : wrong('', 'must be an object with a member for each');
+      return value === null ? undefined : wrong('', 'must be an object that maps names to entries');
     default:
-      return wrong('', `is not known here: ${known}`);
+      return wrong('', `is an unknown field; ${known}`);
   }
 }
 
 function schemaOf(name: string, content: JsonValue): FileMember {
   if (!/[^\s\p{Cc}\p{Cf}]/u.test(name) || name.length > longestName || name.includes('\0'))
-    wrong('', `must be the name of a schema: 1 to ${longestName} characters, not only white space`);
+    wrong('', `must be a schema name: 1 to ${longestName} characters, not only whitespace`);
   return { kind: 'schema', name, content };
 }
 
 function configOf(key: string, value: JsonValue): FileMember {
-  const needed = 'a config has the members schema (the name of one) and content';
+  const needed = 'a config has the fields schema (a schema name) and content';
   if (!keyPattern.test(key))
     wrong(
       '',
-      'must be a key: 1 to 255 letters a to z and A to Z, digits, dots, dashes and underscores, first a letter or digit',
+      'must be a config key: 1 to 255 ASCII letters, digits, dots, dashes or underscores, starting with a letter or digit',
     );
   if (!isJsonObject(value)) return wrong('', `must be an object: ${needed}`);
   const errors: InputError[] = Object.keys(value)
     .filter((name) => name !== 'schema' && name !== 'content')
-    .map((name) => ({ pointer: pointerOf([name]), keyword: 'unknown', message: `is not known here: ${needed}` }));
+    .map((name) => ({ pointer: pointerOf([name]), keyword: 'unknown', message: `is an unknown field; ${needed}` }));
   const { schema, content } = value;
   if (typeof schema !== 'string')
     errors.push({ pointer: '/schema', keyword: 'required', message: 'must be the name of a schema' });

@@ -1,17 +1,17 @@
 import type { TextPlace } from '@config-guardian/values';
 
-/** Members of the file that are read one entry at a time. */
+/** The top-level fields that are streamed one entry at a time. */
 export const sections: ReadonlySet<string> = new Set(['schemas', 'configs']);
 
-/** A member of the file, or an entry of a section. */
+/** A top-level field of an import file, or one entry of a section. */
 export interface FilePart {
-  /** `['format']`, or `['configs', 'checkout']`. */
+  /** For example `['format']` or `['configs', 'checkout']`. */
   readonly path: readonly string[];
-  /** The value as unchecked JSON. */
+  /** The value as JSON text, not yet validated. */
   readonly text: string;
-  /** Its position in the file. */
+  /** The position in the file. */
   readonly place: TextPlace;
 }
 
-/** The longest part: a content can have 2 MiB, and several times that with much white space. */
+/** The maximum length of a part. A content can be 2 MiB, and several times that when indented. */
 export const mostCharacters = 16 * 1024 ** 2;

@@ -8,7 +8,7 @@ import type { KeptAnchor } from './yaml-messages';
 import { answerYaml } from './yaml-messages';
 import type { YamlThread } from './yaml-thread';
 
-/** Gives the answers of the YAML thread without starting it. */
+/** Runs the YAML worker's code inline, without starting a thread. */
 const thread = {
   read: (mappings: readonly string[], anchors: readonly KeptAnchor[], mostKept: number) => {
     const reply = answerYaml({ kind: 'read', mappings, anchors, mostKept });
@@ -37,10 +37,10 @@ const mistakeIn = (text: string, type?: string, size = 9): Promise<string> =>
   );
 
 it.each([
-  ['a line of YAML', 'format: 1\nconfigs:\n  a: ', 'x', /^It is longer than 16777216 characters, at line 3/],
-  ['the white space before a file', '', ' ', /^The file begins with too much white space/],
-  ['a value in JSON', '{"configs": {"a": "', 'x', /^\/configs\/a is longer than 16777216 characters/],
-])('does not take %s without an end into memory', async (_what, begin, more, message) => {
+  ['a YAML line', 'format: 1\nconfigs:\n  a: ', 'x', /^The entry is longer than 16777216 characters, at line 3/],
+  ['leading whitespace', '', ' ', /^The file begins with too much whitespace/],
+  ['a JSON value', '{"configs": {"a": "', 'x', /^\/configs\/a is longer than 16777216 characters/],
+])('stops buffering %s that never ends', async (_what, begin, more, message) => {
   let taken = 0;
   async function* endless(): AsyncGenerator<string, void> {
     yield begin;
@@ -52,8 +52,8 @@ it.each([
   expect(taken).toBeLessThan(40);
 });
 
-describe('a file in JSON', () => {
-  it('is divided into its parts, wherever its chunks end', async () => {
+describe('a JSON file', () => {
+  it('is split into parts regardless of chunk boundaries', async () => {
     const value = fc.record({ name: fc.string({ unit: 'grapheme' }), written: jsonTexts });
     const members = fc.uniqueArray(value, { selector: ({ name }) => name, maxLength: 6 });
     await fc.assert(
@@ -70,7 +70,7 @@ describe('a file in JSON', () => {
     );
   });
 
-  it('tells the line of each part, however long it is', async () => {
+  it('reports the line of each part in a large file', async () => {
     const configs = Array.from({ length: 5_000 }, (_, n) => `"k${n}":\n{\n"n": ${n}\n}`);
     const parts = await read(`{"configs": {${configs.join(',')}}}`, 1_000);
     expect(parts.map(([, , line]) => line)).toEqual(configs.map((_, n) => 3 * n + 2));
@@ -85,10 +85,10 @@ describe('a file in JSON', () => {
     ['{"configs": {"a": 1,}}', /^There is a comma before }: remove it/],
     [
       'key,port\ncheckout,8080\n',
-      'Expected a file of configs in JSON, which begins with {, or in YAML, but found "k", at line 1, column 1 (offset 0).',
+      'Expected a config file in JSON (starting with {) or YAML, but found "k", at line 1, column 1 (offset 0).',
     ],
     ['{configs: 1}', /^A member name needs double quotes, at line 1, column 2/],
-  ])('says what is wrong with %j', async (text, says) =>
+  ])('reports the syntax error in %j', async (text, says) =>
     expect(await mistakeIn(text)).toEqual(typeof says === 'string' ? says : expect.stringMatching(says)),
   );
 });
@@ -128,13 +128,13 @@ const partsOfYaml = [
   ['configs / pay', '{"schema":"any"}', 23],
 ];
 
-describe('a file in YAML', () => {
-  it.each([1, 2, 13, 1000])('is divided into its parts in chunks of %i', async (size) => {
+describe('a YAML file', () => {
+  it.each([1, 2, 13, 1000])('is split into parts with chunks of %i characters', async (size) => {
     expect(await read(yaml, size)).toEqual(partsOfYaml);
     expect(await read(yaml.replaceAll('\n', '\r\n'), size)).toEqual(partsOfYaml);
   });
 
-  it('may have its sections in one line, or be moved to the right', async () => {
+  it('may have inline sections and an indented root', async () => {
     expect(await read('  configs: {a: {schema: s, content: 1.0}}\n  schemas: {}\n  format: 1\n')).toEqual([
       ['configs / a', '{"schema":"s","content":1.0}', 1],
       ['format', '1', 3],
@@ -143,11 +143,11 @@ describe('a file in YAML', () => {
   });
 
   it.each([
-    ['brackets that end below their name', 'configs:\n  a: {\n    x: [\n      1\n    ]\n  }\n  b: 2\n'],
-    ['a section in brackets', 'configs: {\n  a: {x: [1]},\n  b: 2\n}\n'],
-    ['anchors of a member that is no section', 'project: &it 2\nconfigs:\n  a: {x: [1]}\n  b: *it\n'],
-    ['comments behind the marks of a document', '--- # ours\nconfigs:\n  a: {x: [1]}\n  b: 2\n... # the end\n'],
-    ['texts that look like items', 'configs:\n  a: {x: [1]}\n  b: 2\n  c: |\n    d: 1\n     }\n    # e\n'],
+    ['closing brackets aligned with their key', 'configs:\n  a: {\n    x: [\n      1\n    ]\n  }\n  b: 2\n'],
+    ['a flow-style section', 'configs: {\n  a: {x: [1]},\n  b: 2\n}\n'],
+    ['an anchor outside the sections', 'project: &it 2\nconfigs:\n  a: {x: [1]}\n  b: *it\n'],
+    ['comments after document markers', '--- # ours\nconfigs:\n  a: {x: [1]}\n  b: 2\n... # the end\n'],
+    ['block scalars that look like entries', 'configs:\n  a: {x: [1]}\n  b: 2\n  c: |\n    d: 1\n     }\n    # e\n'],
   ])('may have %s', async (_what, text) => {
     const found = (await read(text)).map(([path, value]) => [path, value]);
     expect(found.filter(([path]) => path !== 'project')).toEqual([
@@ -158,7 +158,7 @@ describe('a file in YAML', () => {
   });
 
   it.each([
-    ['format: 1\n...\nformat: 1\n', /^Another document begins here, and only one is read, at line 3\.$/],
+    ['format: 1\n...\nformat: 1\n', /^Only one YAML document is allowed, but another one starts, at line 3\.$/],
     ['configs:\n  a: {x: [1]\n  b: 2\n', /^A { or \[ before this is not closed, at line 3, column 1\.$/],
     ['configs:\n  a: "x\n  b: 2\n', /^A text in quotes before this has no end, at line 3, column 1\.$/],
     ['configs:\n  a: {\n  }, b: yes\n', /, at line 3, column 4\.$/],
@@ -167,22 +167,22 @@ describe('a file in YAML', () => {
       /^yes is true to some readers of YAML .* at line 4, column 14\.$/,
     ],
     ['format: 1\nconfigs:\n  a: {\n  b: 1\n', /at line \d/],
-    ['format: 1\n---\nformat: 1\n', /^Another document begins here, and only one is read, at line 2\.$/],
-    ['configs:\n- a\n', /^A mapping is expected here, such as name: value, at line 2\.$/],
+    ['format: 1\n---\nformat: 1\n', /^Only one YAML document is allowed, but another one starts, at line 2\.$/],
+    ['configs:\n- a\n', /^Expected a mapping such as name: value, at line 2\.$/],
     ['format: 1project: shop', /curl -d/],
     ['format:\u00a01\n', /^Here is U\+00A0, a special space: .* at line 1, column 1\.$/],
     ['format: 1\nconfigs:\n  a: “x”\n', /^Typographic quotes are a part of the text .* at line 3, column \d+\.$/],
-    ['format: 1\n<<<<<<< HEAD\n', /^A merge left this conflict marker: .* at line 2\.$/],
-    ['configs:\n  a:\n    x: 1\n=======\n    x: 2\n>>>>>>> b\n', /^A merge left this conflict marker.* at line 4\.$/],
-    ['configs:\n\ta: 1\n', /^YAML is indented with spaces, and here is a tab, at line 2/],
-  ])('says what is wrong with %j', async (text, says) => expect(await mistakeIn(text)).toMatch(says));
+    ['format: 1\n<<<<<<< HEAD\n', /^Unresolved merge conflict marker: .* at line 2\.$/],
+    ['configs:\n  a:\n    x: 1\n=======\n    x: 2\n>>>>>>> b\n', /^Unresolved merge conflict marker.* at line 4\.$/],
+    ['configs:\n\ta: 1\n', /^YAML must be indented with spaces, but found a tab, at line 2/],
+  ])('reports the syntax error in %j', async (text, says) => expect(await mistakeIn(text)).toMatch(says));
 });
 
-describe('anchors in a file in YAML', () => {
+describe('YAML anchors', () => {
   const configs = (count: number, letters: number): string =>
     Array.from({ length: count }, (_, n) => `  k${n}: &a${n} {text: ${'x'.repeat(letters)}}\n`).join('');
 
-  it('serve all later members, however many there are', async () => {
+  it('are available to all later entries', async () => {
     const found = await read(`configs:\n${configs(400, 2_000)}  last: [*a0, *a300]\n`, 100_000);
     expect(found.at(-1)?.[1]).toBe(
       `[${Array(2)
@@ -191,7 +191,7 @@ describe('anchors in a file in YAML', () => {
     );
   });
 
-  it('are remembered up to a limit, which the error tells', async () => {
+  it('are retained up to a size limit, which the error reports', async () => {
     const text = `configs:\n${configs(18, 1_000_000)}  last: [*a0, *a17]\n`;
     expect(await mistakeIn(text, '', 100_000)).toMatch(
       /^The values of all anchors above are too long to remember &a17: .* line 20/,
@@ -199,11 +199,11 @@ describe('anchors in a file in YAML', () => {
   });
 });
 
-describe('the format of a file', () => {
-  it('is told by its text, and by its type when that could be anything', async () => {
+describe('file format detection', () => {
+  it('uses the content, and the media type if the content is ambiguous', async () => {
     expect(await read(' \n{"format":1}', 3, 'application/yaml')).toEqual([['format', '1', 2]]);
     expect(await read('format: 1', 3, 'application/json')).toEqual([['format', '1', 1]]);
-    expect(await mistakeIn('[1]', 'application/json')).toContain('in JSON, which begins with {');
+    expect(await mistakeIn('[1]', 'application/json')).toContain('in JSON (starting with {)');
     expect(await mistakeIn('[1]', 'text/yaml')).toContain('mapping');
     expect(await mistakeIn(' \n')).toBe('The file is empty.');
   });

@@ -4,15 +4,15 @@ import { jsonParts } from './json-parts';
 import { yamlParts } from './yaml-parts';
 import type { YamlThread } from './yaml-thread';
 
-/** Enough text to recognise the format. */
+/** Enough text to detect the format. */
 const enough = 200;
 const mostSpace = 1024 ** 2;
-/** A comment, a marker, or a name without braces around it. */
+/** Matches a comment, a document marker, or a key without enclosing braces. */
 const beginsAsYaml = /^(?:#|---|%YAML|(["']?)[\w-]+\1[ \t]*:(?:\s|$))/;
 
 /**
- * Divides a file into its parts. The text shows whether it is JSON or YAML; `type`, the media type, decides if it could be
- * either.
+ * Splits a file into its parts. The format is detected from the content; `type`, the media type, decides if that is
+ * ambiguous.
  */
 export async function* partsOf(
   chunks: AsyncIterable<string>,
@@ -22,7 +22,7 @@ export async function* partsOf(
   const rest = chunks[Symbol.asyncIterator]();
   let head = '';
   while (head.trimStart().length < enough) {
-    if (head.length > mostSpace) reject('malformed-file', 'The file begins with too much white space.');
+    if (head.length > mostSpace) reject('malformed-file', 'The file begins with too much whitespace.');
     const { done, value } = await rest.next();
     if (done === true) break;
     head += value;

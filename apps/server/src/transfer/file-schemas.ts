@@ -6,10 +6,10 @@ import type { StateView } from '../consensus/state/state';
 import { schemas } from '../schemas/schemas.table';
 import { isSameValue } from './same-value';
 
-/** The limit in characters, because new schemas are in memory until they are created. */
+/** Limited because new schemas are held in memory until they are created. */
 const mostMissing = 16 * 1024 ** 2;
 
-/** Compares the schemas of a file with the stored ones of the same names. */
+/** Compares the schemas in a file with the stored schemas of the same name. */
 export class FileSchemas {
   readonly #missing = new Map<string, JsonValue>();
   readonly #differing: InputError[] = [];
@@ -17,7 +17,7 @@ export class FileSchemas {
 
   constructor(private readonly state: () => StateView) {}
 
-  /** `text` is the canonical one of the content. */
+  /** `text` is the canonical JSON of `content`. */
   add(name: string, content: JsonValue, text: string): void {
     const stored = this.state().of(schemas).find('name', name);
     if (!stored) {
@@ -25,16 +25,16 @@ export class FileSchemas {
       if (this.#characters > mostMissing)
         reject(
           'payload-too-large',
-          `The file has more than ${mostMissing} characters of new schemas: make them first.`,
+          `The file has more than ${mostMissing} characters of new schemas. Create them before importing.`,
         );
       this.#missing.set(name, content);
     } else if (!isSameValue(stored.content, text)) {
-      const message = `differs from the schema of this name that is here, in version ${stored.version}`;
+      const message = `differs from the existing schema with this name (version ${stored.version})`;
       this.#differing.push({ pointer: pointerOf(['schemas', name]), message });
     }
   }
 
-  /** Returns the schemas that are missing here. Rejects if an existing one differs. */
+  /** Returns the schemas that do not exist yet. Rejects if an existing one differs. */
   requireNoneDiffers(): ReadonlyMap<string, JsonValue> {
     if (this.#differing.length > 0) reject('import-differs', { errors: this.#differing });
     return this.#missing;

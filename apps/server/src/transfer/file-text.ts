@@ -3,13 +3,13 @@ import { reject } from '../common/problems/rejected';
 
 type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be';
 
-/** Recognises UTF-16, which PowerShell and Excel write, by the byte-order mark or the zero byte of the first character. */
+/** Detects UTF-16, which PowerShell and Excel write, by the byte order mark or a zero byte in the first character. */
 function encodingOf([first, second]: Uint8Array): Encoding {
   if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return 'utf-16le';
   return (first === 0xfe && second === 0xff) || (first === 0 && second !== 0) ? 'utf-16be' : 'utf-8';
 }
 
-/** Decodes a file, without its byte-order mark. Rejects `malformed-file` if it is not text. */
+/** Decodes a file and strips its byte order mark. Rejects with `malformed-file` if the encoding is invalid. */
 export async function* textOf(chunks: AsyncIterable<Buffer>): AsyncGenerator<string, void> {
   let decoder: InstanceType<typeof TextDecoder> | undefined;
   let line = 1;
@@ -44,7 +44,7 @@ function refuse(encoding: string, bytes: Buffer, line: number): never {
   if (encoding !== 'utf-8')
     return reject(
       'malformed-file',
-      `The file begins as ${encoding.toUpperCase()} and does not go on so after line ${line}. Save it as UTF-8.`,
+      `The file starts as ${encoding.toUpperCase()} but has invalid bytes after line ${line}. Save it as UTF-8.`,
     );
   const begin = bytes.findIndex((byte) => (byte & 0xc0) !== 0x80);
   return reject('malformed-file', describeNotUtf8(bytes.subarray(Math.max(0, begin)), line));

@@ -10,23 +10,23 @@ import { schemas } from '../schemas/schemas.table';
 import { isSameValue } from './same-value';
 import type { SpooledConfig, SpooledConfigs } from './spooled-configs';
 
-/** What to do with a config that exists here with another content or schema. */
+/** How to handle a config that already exists with different content or a different schema. */
 export const conflictRules = ['fail', 'skip', 'replace'] as const;
 export type ConflictRule = (typeof conflictRules)[number];
 
 const nothing = 0;
 const creation = -1;
 
-/** The changes that an import has to make. Configs that are not in the file stay as they are. */
+/** The changes that an import must make. Configs that are not in the file are left unchanged. */
 export class ImportPlan {
-  /** For each config of the file: nothing, a creation, or the version to replace. */
+  /** For each config in the file: `skipStep`, `createStep`, or the version to replace. */
   readonly #steps: number[] = [];
   readonly #differing: InputError[] = [];
 
   constructor(
     private readonly projectId: string,
     private readonly file: SpooledConfigs,
-    /** The names of schemas that will be created before the first config. */
+    /** The names of the schemas that will be created before any config. */
     private readonly missingSchemas: ReadonlySet<string>,
     private readonly state: () => StateView,
   ) {}
@@ -37,7 +37,8 @@ export class ImportPlan {
   }
 
   /**
-   * Compares the file with the present state of the project. Rejects a config whose schema is neither here nor in the file.
+   * Compares the file with the project's current state. Rejects a config whose schema is neither stored nor in the
+   * file.
    */
   async make(onConflict: ConflictRule): Promise<void> {
     const slices = new Slices();
@@ -46,7 +47,7 @@ export class ImportPlan {
       if (this.#schemaIdOf(config) === undefined)
         lost.push({
           pointer: pointerOf(['configs', config.key, 'schema']),
-          message: 'names a schema that neither the file nor the cluster has',
+          message: 'refers to a schema that does not exist and is not in the file',
         });
       if (lost.length === mostErrors) break;
       this.#steps.push(this.#stepFor(config, onConflict));
@@ -67,8 +68,8 @@ export class ImportPlan {
         schemaId: this.#schemaIdOf(config) ?? '',
         content: new JsonText(config.content),
       };
-      // The spread must come last: V8 creates a hidden class for each object that has members after a spread, and keeps
-      // it until the whole heap is collected.
+      // Keep the spread last. V8 creates a hidden class for every object that has properties after a spread, and frees
+      // it only in a full garbage collection.
       yield step === creation
         ? { operation: 'create', ...wanted }
         : { operation: 'update', expectedVersion: step, ...wanted };
@@ -82,14 +83,14 @@ export class ImportPlan {
     if (!hasOtherSchema && isSameValue(held.content, config.content)) return nothing;
     if (onConflict === 'skip') return nothing;
     if (onConflict === 'fail' && this.#differing.length < mostErrors) {
-      const what = hasOtherSchema ? 'has another schema' : 'has another content';
-      const message = `${what} here, in version ${held.version}`;
+      const what = hasOtherSchema ? 'already exists with a different schema' : 'already exists with different content';
+      const message = `${what} (version ${held.version})`;
       this.#differing.push({ pointer: pointerOf(['configs', config.key]), message, currentVersion: held.version });
     }
     return held.version;
   }
 
-  /** A missing schema is identified by its name until it has an id. */
+  /** A schema that is not stored yet is identified by its name. */
   #schemaIdOf({ schema }: SpooledConfig): string | undefined {
     const stored = this.state().of(schemas).find('name', schema);
     return stored?.id ?? (this.missingSchemas.has(schema) ? schema : undefined);

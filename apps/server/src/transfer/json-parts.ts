@@ -4,12 +4,12 @@ import { reject } from '../common/problems/rejected';
 import type { FilePart } from './file-part';
 import { mostCharacters, sections } from './file-part';
 
-/** Enough text around a mistake to explain it. */
+/** Characters of context kept around a syntax error to explain it. */
 const lookAround = 1_000;
 
 /**
- * Divides a JSON text into its parts while it arrives. Only looks for the end of each part, which `parseJson` checks later.
- * Throws `MalformedJson`.
+ * Splits streaming JSON into its parts. It only finds where each part ends; the parts are parsed later. Throws
+ * `MalformedJson`.
  */
 export async function* jsonParts(chunks: AsyncIterable<string>): AsyncGenerator<FilePart, void> {
   const text = new ArrivingText(chunks);
@@ -25,16 +25,16 @@ class ArrivingText {
   #text = '';
   #at = 0;
   #start: TextPlace = firstPlace;
-  /** The last position that was converted to a line: counting continues from there. */
+  /** The last offset that was converted to a line and column. Counting resumes from there. */
   #known = { at: 0, place: firstPlace };
 
   constructor(chunks: AsyncIterable<string>) {
     this.#chunks = chunks[Symbol.asyncIterator]();
   }
 
-  /** Yields the names of an object's members. Read the value of each before the next one. */
+  /** Yields the field names of an object. The caller must read each value before requesting the next name. */
   async *members(): AsyncGenerator<string, void> {
-    await this.#expect('{', 'a file of configs in JSON, which begins with {, or in YAML,');
+    await this.#expect('{', 'a config file in JSON (starting with {) or YAML,');
     if ((await this.peek()) === '}') return this.#advance();
     for (;;) {
       if ((await this.peek()) !== '"') await this.fail('a member name in double quotes');
@@ -47,7 +47,7 @@ class ArrivingText {
     }
   }
 
-  /** Reads the text of the value that begins here. */
+  /** Reads the text of the next value. */
   async value(path: readonly string[]): Promise<Omit<FilePart, 'path'>> {
     const first = await this.peek();
     if (first === undefined || first === '}' || first === ',') await this.fail('a value');
@@ -62,12 +62,12 @@ class ArrivingText {
     }
     this.#at = isWhole ? walk.at : this.#text.length;
     const text = this.#text.slice(from, this.#at);
-    // The value has no end, and the grammar check explains why.
+    // The value is unterminated, so let the parser report the exact error.
     if (!isWhole) requireGrammar(text, place);
     return { text, place };
   }
 
-  /** Returns the next character that is not white space, without consuming it; undefined at the end. */
+  /** Returns the next non-whitespace character without consuming it, or undefined at the end. */
   async peek(): Promise<string | undefined> {
     for (;;) {
       for (; this.#at < this.#text.length; this.#at++) {
@@ -80,7 +80,7 @@ class ArrivingText {
   }
 
   async fail(expected: string): Promise<never> {
-    // Reads on, because the following text shows what the mistake is.
+    // Read ahead, because the following text helps to diagnose the error.
     while (this.#text.length - this.#at < lookAround && (await this.#more()));
     throw malformedAt(this.#text, this.#at, expected, this.#start);
   }
@@ -108,7 +108,7 @@ class ArrivingText {
     return true;
   }
 
-  /** Doubles the buffered text after `from`, so that a long value is scanned a few times and not once per chunk. */
+  /** Doubles the text buffered after `from`, so that a long value is rescanned only a few times, not once per chunk. */
   async #doubleFrom(from: number): Promise<boolean> {
     const wanted = 2 * (this.#text.length - from);
     if (!(await this.#more())) return false;
@@ -126,7 +126,7 @@ class ArrivingText {
   }
 }
 
-/** The progress of the scan for the end of a value. */
+/** The state of the scan for the end of a value. */
 interface ValueWalk {
   at: number;
   depth: number;
@@ -134,14 +134,14 @@ interface ValueWalk {
 
 const whiteSpace = new Set([0x20, 0x0a, 0x0d, 0x09]);
 
-/** Continues to the position after the value; false if the text ends first. */
+/** Advances to just after the value. Returns false if the buffered text ends first. */
 function reachesEnd(text: string, walk: ValueWalk): boolean {
   for (; walk.at < text.length; walk.at++) {
     const char = text.charCodeAt(walk.at);
     const isClosing = char === 0x7d || char === 0x5d;
     if (char === 0x22) {
       const end = endOfString(text, walk.at);
-      // Scans the string again when more text has arrived.
+      // The string will be scanned again when more text has arrived.
       if (end >= text.length) return false;
       walk.at = end;
     } else if (char === 0x7b || char === 0x5b) walk.depth += 1;

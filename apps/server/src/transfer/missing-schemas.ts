@@ -20,15 +20,15 @@ import type { SchemaBundle, SchemaSource } from '../schemas/validation/validatio
 import { requireActor } from '../users/users.permissions';
 import { ErrorList } from '../common/problems/input-errors';
 
-/** A schema that can already validate contents, although it is not stored yet. */
+/** A schema that is not stored yet but can already validate contents. */
 export interface MissingSchema {
   readonly name: string;
   readonly content: JsonValue;
-  /** The schema and all that it refers to. */
+  /** The schema and all schemas that it references. */
   readonly bundle: SchemaBundle & { readonly root: SchemaSource };
 }
 
-/** Checks and creates the schemas of a file that the cluster does not have. */
+/** Validates and creates the schemas in an import file that do not exist yet. */
 @Injectable()
 export class MissingSchemas {
   constructor(
@@ -39,10 +39,7 @@ export class MissingSchemas {
     @Inject(ENVIRONMENT) private readonly environment: Pick<Environment, 'requestTimeoutMs'>,
   ) {}
 
-  /**
-   * Returns the schemas in an order in which each can find those that it refers to. Rejects with the positions of all
-   * mistakes in the file.
-   */
+  /** Returns the schemas in dependency order. Rejects with all errors and their locations in the file. */
   async inspect(
     contents: ReadonlyMap<string, JsonValue>,
     projectId: string,
@@ -55,7 +52,7 @@ export class MissingSchemas {
         candidateOf(name, uriStatedIn(content) ?? '', canonicalText(content)),
       ]),
     );
-    // Each is inspected together with all others, because schemas may refer to each other in a circle.
+    // Each schema is inspected together with all the others, because they may reference each other in a cycle.
     const candidates = candidatesOf([...sources.values()]);
     const found: MissingSchema[] = [];
     const errors = new ErrorList();
@@ -77,13 +74,13 @@ export class MissingSchemas {
     return inCircles(found).flat();
   }
 
-  /** Rejects an invalid content, as for a stored schema. */
+  /** Rejects invalid content in the same way as for a stored schema. */
   async requireValid({ bundle }: MissingSchema, content: JsonValue): Promise<void> {
     const { valid, errors } = await this.validator.validate(bundle, content);
     if (!valid) reject('content-invalid', { errors: errors.map(inContent) });
   }
 
-  /** Creates each schema in its own log entry, or circles of schemas in one. */
+  /** Creates each schema in its own log entry. Schemas that form a cycle share one entry. */
   async make(
     missing: readonly MissingSchema[],
     projectId: string,
@@ -104,7 +101,7 @@ export class MissingSchemas {
     }
   }
 
-  /** What a system administrator brings belongs to nobody, anything else to the project into which it comes. */
+  /** Schemas imported by a system administrator have no owner. Otherwise the target's base project owns them. */
   #ownerFor(projectId: string, context: RequestContext): { readonly projectId?: string } {
     const { state } = this.consensus;
     if (requireActor(state, context).isAdmin) return {};
@@ -115,22 +112,22 @@ export class MissingSchemas {
     try {
       this.consensus.checkPermission(schemaMaker, context, this.#ownerFor(projectId, context));
     } catch (error) {
-      // An administrator of an environment may have no role in its project.
+      // An admin of an environment may have no role in its base project.
       if (!(error instanceof Rejected) || !['forbidden', 'project-not-found'].includes(error.code)) throw error;
-      const message = 'is not here yet, and only administrators of the project may make it';
+      const message = 'does not exist yet, and only project admins can create it';
       reject('forbidden', { errors: names.map((name) => ({ pointer: pointerOf(['schemas', name]), message })) });
     }
   }
 }
 
-/** Each `$id` has to be unique, in the file too, because schemas refer to each other by it. */
+/** Schemas reference each other by `$id`, so it must also be unique within the file. */
 function requireOwnUri({ uri, schemaId: name }: SchemaCandidate, candidates: SchemaCandidates): void {
   const holder = candidates.get(uri)?.schemaId;
   if (uri !== '' && holder !== name)
-    reject('schema-id-taken', `The $id ${uri} is also that of the schema "${holder}" in the file.`);
+    reject('schema-id-taken', `The $id ${uri} is also used by the schema "${holder}" in the file.`);
 }
 
-/** Groups schemas that refer to each other, and sorts each group after those that it refers to. */
+/** Groups schemas into strongly connected components, in dependency order. */
 function inCircles(missing: readonly MissingSchema[]): readonly (readonly MissingSchema[])[] {
   const keyOf = ({ bundle }: MissingSchema): string => bundle.root.key;
   const all = new Set(missing.map(keyOf));
@@ -142,7 +139,8 @@ function inCircles(missing: readonly MissingSchema[]): readonly (readonly Missin
   );
   const reachOf = (key: string): ReadonlySet<string> => reached.get(key) ?? new Set();
   const circles = new Map<string, MissingSchema[]>();
-  // A schema outside of a circle reaches more schemas than any that it refers to, so sorting by reach is enough.
+  // A schema reaches more schemas than any dependency outside its own cycle, so sorting by reach gives dependency
+  // order.
   for (const schema of [...missing].sort((a, b) => reachOf(keyOf(a)).size - reachOf(keyOf(b)).size)) {
     const key = keyOf(schema);
     const other = [...reachOf(key)].find((one) => circles.has(one) && reachOf(one).has(key));
@@ -153,7 +151,7 @@ function inCircles(missing: readonly MissingSchema[]): readonly (readonly Missin
   return [...new Set(circles.values())];
 }
 
-/** The pointer of a schema's own route begins with `/content`. */
+/** Rewrites error pointers from `/content` to the schema's location in the file. */
 function errorsOf(name: string, { detail }: Rejected): readonly InputError[] {
   const place = pointerOf(['schemas', name]);
   const { errors = [{ message: detail.detail ?? 'cannot be stored' }] } = detail;

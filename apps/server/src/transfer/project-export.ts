@@ -18,7 +18,7 @@ const types: Readonly<Record<FileFormat, string>> = {
   yaml: 'application/yaml; charset=utf-8',
 };
 
-/** Streams the configs of a project as a file that can live in git. */
+/** Streams a project's configs as a file suitable for version control. */
 @Injectable()
 export class ProjectExport {
   constructor(
@@ -26,7 +26,7 @@ export class ProjectExport {
     private readonly yaml: YamlThread,
   ) {}
 
-  /** The response continues after this returns. Later errors can only cut it off. */
+  /** The response keeps streaming after this returns. A later error can only abort it. */
   send(projectId: string, prefix: string, format: FileFormat, response: Response): void {
     this.consensus.requireUnderstood(applyChangeset);
     const { appliedIndex } = this.consensus;
@@ -40,11 +40,11 @@ export class ProjectExport {
     });
     if (response.req.method === 'HEAD') return void response.end();
     const text = format === 'json' ? jsonFile(file) : yamlFile(file, this.yaml);
-    // If the client closes the connection, this ends. A truncated file is recognisable, because its end is missing.
+    // Errors are ignored: either the client has disconnected, or it can tell that the file is truncated.
     pipeline(Readable.from(text), response, () => undefined);
   }
 
-  /** Rows never change, so a slow client still gets a single state. */
+  /** Captures the rows synchronously. They are immutable, so even a slow client gets a consistent snapshot. */
   #fileOf(projectId: string, prefix: string): ProjectFile {
     const { state } = this.consensus;
     const rows = [...state.of(configs).list('byProject', [projectId], { prefix })];

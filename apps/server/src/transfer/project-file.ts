@@ -4,10 +4,10 @@ import { isTooDeepToIndent } from './indentation';
 import type { YamlMember } from './yaml-messages';
 import type { YamlThread } from './yaml-thread';
 
-/** The members of an export, in order. */
+/** The contents of an export file, in order. */
 export interface ProjectFile {
   readonly project: string;
-  /** By name, as canonical text. */
+  /** Sorted by name, as canonical JSON. */
   readonly schemas: readonly YamlMember[];
   readonly configs: Iterable<YamlMember>;
 }
@@ -19,7 +19,7 @@ const piece = 64 * 1024;
 const margin = '    ';
 const sectionMargin = '  ';
 
-/** Generates the text in pieces, on demand. The same file always has the same text. */
+/** Generates the JSON lazily, in chunks. The output is deterministic. */
 export async function* jsonFile({ project, ...sections }: ProjectFile): AsyncGenerator<string, void> {
   const slices = new Slices();
   yield `{\n  "format": 1,\n  "project": ${JSON.stringify(project)}`;

@@ -35,22 +35,22 @@ import type { ImportQuery } from './transfer.dto';
 import { YamlThread } from './yaml-thread';
 
 export interface ImportAnswer {
-  /** Only in a dry run: whether the real import would succeed now. */
+  /** Only in a dry run: whether the import would currently succeed. */
   readonly valid?: boolean;
-  /** The names of the schemas that were created, or would be. */
+  /** The names of the schemas that were, or would be, created. */
   readonly schemas: readonly string[];
   readonly changesets: readonly (ChangesetAnswer | DryRunAnswer)[];
-  /** Ids of the requests that the changes wait in. */
+  /** The IDs of the change requests that were opened. */
   readonly requests?: readonly string[];
 }
 
-/** The most imports at the same time. Each takes disk, memory, and time of the YAML thread. */
+/** Each import uses disk space, memory and time on the YAML worker. */
 const mostAtOnce = 4;
 const title = 'Import';
 
 /**
- * Imports the configs of a file into a project: receives the file, reads it piece by piece, compares it with the
- * project, checks all changes, and only then writes them.
+ * Imports configs from a file. It spools the upload to disk, parses it incrementally, compares it with the project, and
+ * validates all changes before writing any.
  */
 @Injectable()
 export class ProjectImport {
@@ -76,7 +76,10 @@ export class ProjectImport {
   ): Promise<ImportAnswer> {
     this.consensus.requireUnderstood(applyChangeset);
     if (this.#running === mostAtOnce)
-      reject('overloaded', { detail: `${mostAtOnce} files are being imported here.`, retryAfterSeconds: 5 });
+      reject('overloaded', {
+        detail: `This node is already running ${mostAtOnce} imports. Try again shortly.`,
+        retryAfterSeconds: 5,
+      });
     this.#running += 1;
     let received: ReceivedFile | undefined;
     let configs: SpooledConfigs | undefined;
@@ -87,7 +90,7 @@ export class ProjectImport {
       const finished = await this.series.findFinished(request.context);
       if (finished) return { schemas: [], changesets: finished };
       const schemas = await this.#read(received, request, configs);
-      // Writing may take long, and does not need the file.
+      // Writing can take a long time and no longer needs the upload.
       await received.remove();
       return await this.#carryOut(projectId, query, { file: configs, schemas }, request.context);
     } finally {
@@ -102,7 +105,7 @@ export class ProjectImport {
     const slices = new Slices();
     try {
       const parts = partsOf(file.text(), headers['content-type'] ?? '', this.yaml);
-      // A content is one level deep in its config.
+      // The content is nested one level deep in its config entry.
       for await (const member of membersOf(parts, { maxDepth: this.environment.maxDepth, outerLevels: 1 })) {
         if (member.kind === 'schema') schemas.add(member.name, member.content, this.checks.schemaText(member.content));
         else await configs.add(member.key, member.schema, member.content);
@@ -145,7 +148,7 @@ export class ProjectImport {
   }
 
   async #ask(missing: readonly string[], wanted: WantedSeries, context: RequestContext): Promise<ImportAnswer> {
-    const message = 'is not here yet, and a request makes no schema: create it first';
+    const message = 'does not exist yet, and a change request cannot create schemas; create it first';
     const errors = missing.map((name) => ({ pointer: pointerOf(['schemas', name]), message }));
     if (errors.length > 0) reject('schema-not-found', { errors });
     const times = { publishAt: null, until: null, timeZone: null };
@@ -154,7 +157,7 @@ export class ProjectImport {
     return { schemas: [], changesets: [], requests };
   }
 
-  /** Checks a content whose schema is not stored yet. Returns undefined for any other. */
+  /** Validates an item whose schema is not stored yet. Returns undefined for all other items. */
   #attempt(
     item: WantedChange,
     missing: ReadonlyMap<string, MissingSchema>,
@@ -184,10 +187,11 @@ export class ProjectImport {
   }
 }
 
-/** With `fail`, the dry run shows each config that would be replaced as an error. */
+/** With `onConflict=fail`, a dry run reports each config that would be replaced as an error. */
 function refusing(changeset: DryRunAnswer, onConflict: string): DryRunAnswer {
   if (onConflict !== 'fail') return changeset;
-  const message = 'differs from what is here: choose onConflict=replace to overwrite it, or skip to leave it';
+  const message =
+    'conflicts with the existing config; use onConflict=replace to overwrite it, or onConflict=skip to keep it';
   const items = changeset.items.map((item) =>
     item.operation === 'update'
       ? { ...item, version: null, errors: [...item.errors, { pointer: pointerOf(['configs', item.key]), message }] }

@@ -18,11 +18,11 @@ const codings: ReadonlyMap<string, () => Transform> = new Map<string, () => Tran
   ['br', createBrotliDecompress],
 ]);
 
-/** Stores the body of a request on disk: it has to arrive in time, but processing may take longer. */
+/** A request body spooled to disk. The upload is subject to the request timeout, but processing it may take longer. */
 export class ReceivedFile {
   private constructor(private readonly path: string) {}
 
-  /** Resolves when the file is complete. Then the request has its fingerprint. */
+  /** Resolves when the upload is complete, and sets the request's fingerprint. */
   static async of(request: ContextRequest, response: Response, directory: string): Promise<ReceivedFile> {
     const chunks = bodyOf(request);
     askForBody(request, response);
@@ -56,31 +56,36 @@ export class ReceivedFile {
   }
 }
 
-const tooLarge = `The file is larger than ${mostBytes} bytes. Divide it: what a file leaves out stays as it is.`;
+const tooLarge =
+  `The file is larger than ${mostBytes} bytes. Split it into several files; an import does not touch configs that ` +
+  'are not in the file.';
 
-/** Never destroys the request, which would also prevent the response. */
+/** Never destroys the request stream, because that would also prevent sending a response. */
 function bodyOf(request: ContextRequest): AsyncIterable<Buffer> {
   const { 'content-type': type = '', 'content-encoding': coding = 'identity' } = request.headers;
   if (/^\s*multipart\//i.test(type))
-    reject('unsupported-media-type', 'Send the file itself and no form, as curl --data-binary @FILE does.');
+    reject(
+      'unsupported-media-type',
+      'Send the file as the raw request body, not as a form. For example, use curl --data-binary @FILE.',
+    );
   if (coding.toLowerCase() === 'identity') return request.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>;
   const unpack = codings.get(coding.toLowerCase());
   if (!unpack)
-    return reject('unsupported-media-type', 'The Content-Encoding is not supported; send gzip, deflate, br or none.');
+    return reject('unsupported-media-type', 'The Content-Encoding is not supported. Use gzip, deflate, br or none.');
   const unpacked = unpack();
   request.once('close', () => {
-    if (!request.complete) unpacked.destroy(new Error('the request was cut off'));
+    if (!request.complete) unpacked.destroy(new Error('the request was aborted'));
   });
   return request.pipe(unpacked);
 }
 
 function refusalOf(error: unknown, request: ContextRequest): unknown {
   if (error instanceof Rejected) return error;
-  // The client has gone.
+  // The client disconnected.
   if (!request.complete && request.destroyed) return new Rejected('request-timeout');
   const isPacked = request.headers['content-encoding'] !== undefined;
   const { code = '' } = error as NodeJS.ErrnoException;
-  // Errors of the disk are not the client's fault.
+  // Disk errors are not the client's fault.
   if (!isPacked || /^E[A-Z]+$/.test(code)) return error;
-  return new Rejected('malformed-file', { detail: 'The body could not be unpacked as its Content-Encoding says.' });
+  return new Rejected('malformed-file', { detail: 'The body could not be decompressed. Check its Content-Encoding.' });
 }

@@ -1,6 +1,6 @@
 import { isSameValue } from './same-value';
 
-describe('two canonical texts', () => {
+describe('isSameValue', () => {
   it.each([
     ['{"a":1,"b":[2,{"c":3,"d":4}]}', '{"b":[2,{"d":4,"c":3}],"a":1}', true],
     ['{"a":1,"b":2}', '{"a":2,"b":1}', false],
@@ -8,7 +8,7 @@ describe('two canonical texts', () => {
     ['{"a":"eu-west-1"}', '{"a":"eu-west-2"}', false],
     ['{"a":1}', '{"a":1,"b":1}', false],
     ['1.0', '1.0', true],
-  ])('%s and %s have the same value: %s', (one, other, isSame) => {
+  ])('compares %s and %s as %s', (one, other, isSame) => {
     expect(isSameValue(one, other)).toBe(isSame);
   });
 });

@@ -1,6 +1,6 @@
 import { parseStored, StructuralIds } from '@config-guardian/values';
 
-/** Two texts with the same characters in any order have the same sum, so different sums mean different values. */
+/** An order-independent checksum. Different checksums prove that two texts have different values. */
 function sumOf(text: string): number {
   let sum = 0;
   for (let at = 0; at < text.length; at++) {
@@ -10,7 +10,7 @@ function sumOf(text: string): number {
   return sum;
 }
 
-/** Whether two canonical texts have the same value. The order of members makes no difference, as in a diff. */
+/** Returns whether two canonical JSON texts have the same value. As in a diff, field order is ignored. */
 export function isSameValue(one: string, other: string): boolean {
   if (one === other) return true;
   if (one.length !== other.length || sumOf(one) !== sumOf(other)) return false;

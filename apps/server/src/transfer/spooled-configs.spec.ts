@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import type { SpooledConfig } from './spooled-configs';
 import { SpooledConfigs } from './spooled-configs';
 
-describe('the configs of an import on disk', () => {
+describe('SpooledConfigs', () => {
   const directory = mkdtempSync(join(tmpdir(), 'spooled-'));
   afterAll(() => rmSync(directory, { recursive: true }));
 
-  it('are read as they were added, as often as one likes, however long they are', async () => {
+  it('reads back configs of any size in order, repeatedly', async () => {
     const lengths = [0, 1, 100_000, 262_000, 300_000, 5, 900_000, 262_144, 7, 200_000];
     const contents = lengths.map((length, place) => ({
       place,

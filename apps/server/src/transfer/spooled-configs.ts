@@ -9,7 +9,7 @@ export interface SpooledConfig {
   readonly key: string;
   /** The name of the schema. */
   readonly schema: string;
-  /** Canonical text. */
+  /** Canonical JSON. */
   readonly content: string;
 }
 
@@ -17,8 +17,8 @@ const bytesAtOnce = 256 * 1024;
 const [tab, lineFeed] = [0x09, 0x0a];
 
 /**
- * Stores the configs of an import on disk, one per line: they are read several times, and may not fit into memory. Writes
- * and reads use the same buffer again and again, because V8 is slow to give back what lies outside its heap.
+ * Spools the configs of an import to disk, one per line, because they are read several times and may not fit in memory.
+ * Buffers are reused, because V8 is slow to free off-heap memory.
  */
 export class SpooledConfigs {
   readonly #waiting = Buffer.allocUnsafeSlow(bytesAtOnce);
@@ -35,7 +35,7 @@ export class SpooledConfigs {
   }
 
   async add(key: string, schema: string, content: JsonValue): Promise<void> {
-    // JSON text contains no raw tabs, so they can separate the parts.
+    // JSON text contains no raw tabs, so a tab is a safe separator.
     const line = `${JSON.stringify(key)}\t${JSON.stringify(schema)}\t${canonicalText(content)}\n`;
     const length = Buffer.byteLength(line);
     if (this.#length + length > bytesAtOnce) await this.flush();
@@ -61,7 +61,7 @@ export class SpooledConfigs {
     }
   }
 
-  /** Each line is overwritten when the next ones are read. */
+  /** A yielded line is valid only until the next one is requested, because the buffer is reused. */
   async *#lines(): AsyncGenerator<Buffer, void> {
     let buffer = Buffer.allocUnsafeSlow(bytesAtOnce);
     let [position, begun] = [0, 0];

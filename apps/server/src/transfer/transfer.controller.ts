@@ -25,13 +25,15 @@ export class TransferController {
   @Requires(projectRole('viewer'))
   @ApiOperation({
     operationId: 'exportConfigs',
-    summary: 'Export configs as a file',
+    summary: 'Export configs to a file',
     description:
-      'All configs of the project with their schemas, sorted, without ids, versions and times: the same state gives the same bytes, so that the file can live in git. Viewers.',
+      'Returns all configs of the project with their schemas. The file is sorted and contains no IDs, versions ' +
+      'or timestamps, so the same state always produces the same bytes, which suits GitOps. Requires the ' +
+      '`viewer` role.',
   })
   @ReadsStream(['application/json', 'application/yaml'], {
-    description: 'The file, as of X-Config-Index.',
-    headers: { 'Content-Disposition': 'A name for the file.' },
+    description: 'The export file, as of the log index in X-Config-Index.',
+    headers: { 'Content-Disposition': 'The suggested file name.' },
     problems: ['project-not-found', 'cluster-upgrading'],
   })
   export(
@@ -50,7 +52,10 @@ export class TransferController {
     operationId: 'importConfigs',
     summary: 'Import configs from a file',
     description:
-      'Brings the configs of an exported file into the project; what it leaves out stays as it is. All of it is checked first, then written as consecutive changesets, each whole. Of any size, in JSON or YAML. Creating configs and schemas needs an administrator of the project; a schema then belongs to the project, unless a system administrator brings it.',
+      'Imports a JSON or YAML export file into the project. Configs that are not in the file are left unchanged. ' +
+      'The whole file is validated first and then applied as a series of atomic changesets. Requires the ' +
+      '`editor` role, or `admin` to create configs and schemas. New schemas are owned by the project, unless a ' +
+      'system administrator imports them.',
   })
   @TakesStream(['application/json', 'application/yaml'], ImportDto, {
     problems: [

@@ -14,14 +14,14 @@ export class ExportQuery extends ReadQuery {
   @ApiPropertyOptional({
     maxLength: 255,
     example: 'database.',
-    description: 'Only configs whose keys begin with this.',
+    description: 'Only export keys that start with this prefix.',
   })
   @IsOptional()
   @IsString()
   @MaxLength(255)
   readonly prefix?: string;
 
-  @ApiPropertyOptional({ enum: fileFormats, default: 'json', description: 'Of the file.' })
+  @ApiPropertyOptional({ enum: fileFormats, default: 'json', description: 'The file format.' })
   @IsOptional()
   @IsIn(fileFormats)
   readonly format?: FileFormat;
@@ -31,7 +31,7 @@ export class ImportQuery {
   @ApiPropertyOptional({
     type: Boolean,
     default: false,
-    description: 'Write nothing: say what would change, and what is wrong.',
+    description: 'If true, returns the diff and any errors without applying the changes.',
   })
   @IsFlag()
   readonly dryRun?: boolean;
@@ -40,7 +40,8 @@ export class ImportQuery {
     enum: conflictRules,
     default: 'fail',
     description:
-      'What becomes of a config that is here with another content or schema. fail: nothing is imported, and the problem names them. skip: it stays. replace: it becomes that of the file.',
+      'How to handle a config that already exists with different content or a different schema. `fail` imports ' +
+      'nothing and lists the conflicts. `skip` keeps the existing config. `replace` overwrites it.',
   })
   @IsOptional()
   @IsIn(conflictRules)
@@ -53,7 +54,8 @@ export class ImportQuery {
     type: Boolean,
     default: false,
     description:
-      'Ask for the changes instead of making them: they wait as requests. Schemas have to be there already, because a request makes none.',
+      'If true, opens change requests instead of applying the changes. All schemas must already exist, because a ' +
+      'change request cannot create them.',
   })
   @IsFlag()
   readonly request?: boolean;
@@ -64,13 +66,16 @@ export class ImportQuery {
 
 @ApiExtraModels(ChangesetDto, ChangesetDryRunDto)
 export class ImportDto {
-  @ApiPropertyOptional({ example: true, description: 'With `dryRun`: whether the same without it would be done now.' })
+  @ApiPropertyOptional({
+    example: true,
+    description: 'Present with `dryRun`. Whether the import would currently succeed.',
+  })
   readonly valid?: boolean;
 
   @ApiProperty({
     type: [String],
     example: ['web service'],
-    description: 'Schemas that were not here, and were made first.',
+    description: 'The names of the schemas that the import created.',
   })
   readonly schemas: readonly string[];
 
@@ -78,13 +83,15 @@ export class ImportDto {
     type: 'array',
     items: { anyOf: [{ $ref: getSchemaPath(ChangesetDto) }, { $ref: getSchemaPath(ChangesetDryRunDto) }] },
     description:
-      'In the order in which they were written, each whole. With `dryRun` those that would be. Empty when nothing differs.',
+      'The changesets that were applied, in order, or with `dryRun` would be applied. Each one is atomic. Empty ' +
+      'if nothing differs.',
   })
   readonly changesets: readonly (ChangesetDto | ChangesetDryRunDto)[];
 
   @ApiPropertyOptional({
     type: [String],
-    description: 'With `request`: the ids of the requests, each of which is whole.',
+    description:
+      'Present with `request`. The IDs of the change requests that were opened. Each one is published atomically.',
   })
   readonly requests?: readonly string[];
 }

@@ -1,9 +1,9 @@
 import type { KeptAnchor } from './yaml-messages';
 
-/** The most characters that all values of anchors have together. They are in memory while the file is read. */
+/** Limits the total size of anchored values, which are held in memory while the file is read. */
 const mostCharacters = 16 * 1024 ** 2;
 
-/** The anchors of a YAML file so far, to which all that follows may refer. */
+/** The anchors defined so far in a YAML file, which later entries may reference. */
 export class YamlAnchors {
   readonly #kept = new Map<string, KeptAnchor>();
   #characters = 0;
@@ -20,7 +20,7 @@ export class YamlAnchors {
     }
   }
 
-  /** Those that these texts may refer to. A text such as `a *b` looks the same as an alias. */
+  /** Returns the anchors that these texts might reference. A plain string such as `a *b` also looks like an alias. */
   in(texts: readonly string[]): readonly KeptAnchor[] {
     if (this.#kept.size === 0) return [];
     const named = new Set<KeptAnchor>();

@@ -4,20 +4,20 @@ import type { Anchor } from '@config-guardian/values/yaml';
 import { readYaml, YamlMistake, yamlText } from '@config-guardian/values/yaml';
 import { isTooDeepToIndent } from './indentation';
 
-/** A member with its value in JSON. */
+/** A mapping entry with its value as JSON text. */
 export type YamlMember = readonly [name: string, text: string];
 
-/** An anchor of an earlier mapping, with its value in JSON; null if that was too long to keep. */
+/** An anchor from an earlier mapping, with its value as JSON text, or null if the value was too large to retain. */
 export type KeptAnchor = readonly [name: string, text: string | null, depth: number];
 
-/** Requests to the YAML thread. */
+/** Requests to the YAML worker. */
 export type YamlRequest =
   | {
       readonly kind: 'read';
       readonly mappings: readonly string[];
-      /** What the mappings may refer to. */
+      /** The anchors that the mappings may reference. */
       readonly anchors: readonly KeptAnchor[];
-      /** The most characters of their own anchors that the reply may have. */
+      /** The maximum total size of the new anchors to return, in characters. */
       readonly mostKept: number;
     }
   | { readonly kind: 'write'; readonly members: readonly YamlMember[]; readonly margin: string };
@@ -27,7 +27,7 @@ export interface YamlMapping {
   readonly anchors: readonly KeptAnchor[];
 }
 
-/** Why a mapping cannot be read, and where in it, counted from 1. */
+/** A parse error in a mapping. `line` and `column` start at 1. */
 export interface MappingMistake {
   readonly says: string;
   readonly line: number;
@@ -45,7 +45,7 @@ export function answerYaml(request: YamlRequest): YamlReply {
         { [name]: parseStored(text) } as JsonValue,
         isTooDeepToIndent(text) ? { flowLevel: 1 } : {},
       );
-      // Empty lines stay empty.
+      // Do not indent empty lines.
       return yaml.replace(/^(?=.)/gm, request.margin);
     };
     return { kind: 'written', texts: request.members.map(textOf) };
@@ -61,8 +61,7 @@ export function answerYaml(request: YamlRequest): YamlReply {
   const read = (text: string): YamlMapping | MappingMistake => {
     try {
       const { value, anchors } = readYaml(text, before);
-      if (!isJsonObject(value))
-        return { says: 'A mapping is expected here, such as name: value', line: 1, column: null };
+      if (!isJsonObject(value)) return { says: 'Expected a mapping such as name: value', line: 1, column: null };
       for (const [name, anchor] of anchors) before.set(name, anchor);
       const members = Object.keys(value).map((name): YamlMember => [name, canonicalText(value[name] ?? null)]);
       return { members, anchors: [...anchors].map(keep) };

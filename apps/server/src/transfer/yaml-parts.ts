@@ -5,23 +5,22 @@ import { mostCharacters, sections } from './file-part';
 import { YamlAnchors } from './yaml-anchors';
 import type { YamlThread } from './yaml-thread';
 
-/** Lines that are a complete YAML mapping: a member of the file, or of one of its sections. */
+/** Lines that form a complete YAML mapping: a top-level field, or one entry of a section. */
 interface Mapping {
   readonly section: string | null;
   readonly line: number;
   text: string;
 }
 
-const lostBreaks = ' (it has one line: curl -d removes the others, --data-binary keeps them)';
+const lostBreaks = ' (the file has only one line: curl -d strips line breaks, so use --data-binary)';
 /**
- * The most text for one message to the thread. The results of larger ones would move to V8's old generation, which is
+ * The batch size for the worker. The results of larger batches would be promoted to V8's old generation, which is
  * rarely collected.
  */
 const charactersAtOnce = 64 * 1024;
 
 /**
- * Divides a YAML text into its parts while it arrives, by the indentation of its lines. Rejects `malformed-file` with
- * the line of the mistake.
+ * Splits streaming YAML into its parts, based on indentation. Rejects with `malformed-file` and the line of the error.
  */
 export async function* yamlParts(chunks: AsyncIterable<string>, thread: YamlThread): AsyncGenerator<FilePart, void> {
   const anchors = new YamlAnchors();
@@ -47,7 +46,7 @@ export async function* yamlParts(chunks: AsyncIterable<string>, thread: YamlThre
   if (waiting.length > 0) yield* read();
 }
 
-/** A section may also be in one line, such as `configs: {}`. */
+/** A section can also be written inline, such as `configs: {}`. */
 function* partsOf(section: string | null, name: string, text: string, line: number): Generator<FilePart, void> {
   const place = { line, column: 1, offset: 0 };
   const value = section === null && sections.has(name) ? parseStored(text) : null;
@@ -56,29 +55,29 @@ function* partsOf(section: string | null, name: string, text: string, line: numb
   else yield { path: section === null ? [name] : [section, name], text, place };
 }
 
-const anotherDocument = 'Another document begins here, and only one is read';
+const anotherDocument = 'Only one YAML document is allowed, but another one starts';
 const opensSection = /^(["']?)(schemas|configs)\1\s*:\s*(?:#.*)?$/;
 const isMarker = /^(?:(?:---|\.\.\.)(?:\s+#.*)?|%\w+ .*)$/;
 /**
- * Matches lines that belong to the name above although they are not indented further: a list, the value of a name on
- * its own line, and closing brackets.
+ * Matches lines that continue the previous entry without further indentation: list items, the value of an explicit key,
+ * and closing brackets.
  */
 const goesOn = /^(?:[-:](?:\s|$)|[}\]])/;
-/** The marker of a merge conflict that git writes at the beginning of a line. Nothing in YAML looks like it. */
+/** A Git merge conflict marker at the start of a line. No valid YAML looks like this. */
 const conflictMarker = /^(?:<{7}|={7}|>{7})(?: |$)/;
 
 async function* mappingsOf(lines: AsyncIterable<string>, file: { lines: number }): AsyncGenerator<Mapping, void> {
   let mapping: Mapping | undefined;
   let section: string | null = null;
   let isOver = false;
-  /** The indentation of the members of the file, and of the members of the section. */
+  /** The indentation of the top-level fields and of the current section's entries. */
   let [outer, inner] = [undefined as number | undefined, undefined as number | undefined];
   for await (const text of lines) {
     const line = ++file.lines;
     const indent = text.search(/[^ ]/);
     const rest = text.trim();
     if (indent === 0 && conflictMarker.test(text))
-      refuse('A merge left this conflict marker: keep the lines of one side', line);
+      refuse('Unresolved merge conflict marker: keep the lines of one side', line);
     const isSilent = rest === '' || rest.startsWith('#');
     if (!isSilent && indent === 0 && isMarker.test(rest)) {
       if (outer !== undefined && !rest.startsWith('...')) refuse(anotherDocument, line);
@@ -87,7 +86,7 @@ async function* mappingsOf(lines: AsyncIterable<string>, file: { lines: number }
     }
     if (!isSilent && isOver) refuse(anotherDocument, line);
     if (!isSilent && (outer === undefined || (indent <= outer && !goesOn.test(rest)))) {
-      if (/^ *\t/.test(text)) refuse('YAML is indented with spaces, and here is a tab', line);
+      if (/^ *\t/.test(text)) refuse('YAML must be indented with spaces, but found a tab', line);
       if (mapping) yield mapping;
       outer ??= indent;
       inner = undefined;
@@ -100,14 +99,15 @@ async function* mappingsOf(lines: AsyncIterable<string>, file: { lines: number }
     }
     if (!mapping) continue;
     mapping.text += `${text}\n`;
-    if (mapping.text.length > mostCharacters) refuse(`It is longer than ${mostCharacters} characters`, mapping.line);
+    if (mapping.text.length > mostCharacters)
+      refuse(`The entry is longer than ${mostCharacters} characters`, mapping.line);
   }
   if (mapping) yield mapping;
 }
 
 async function* linesOf(chunks: AsyncIterable<string>, file: { readonly lines: number }): AsyncGenerator<string, void> {
   let [begun, characters] = [[] as string[], 0];
-  /** The first half of a line break, whose second half may come with the next chunk. */
+  /** A trailing CR, whose LF may arrive in the next chunk. */
   let half = '';
   for await (const chunk of chunks) {
     const text = half + chunk;
@@ -120,7 +120,7 @@ async function* linesOf(chunks: AsyncIterable<string>, file: { readonly lines: n
     }
     begun.push(last);
     characters += last.length;
-    if (characters > mostCharacters) refuse(`It is longer than ${mostCharacters} characters`, file.lines + 1);
+    if (characters > mostCharacters) refuse(`The entry is longer than ${mostCharacters} characters`, file.lines + 1);
   }
   yield begun.join('');
   if (half !== '') yield '';

@@ -6,28 +6,28 @@ import { refusalOfPool } from '../common/threads/pool-refusal';
 import { JobCutOff, WorkerPool } from '../common/threads/worker-pool';
 import type { KeptAnchor, YamlMember, YamlReply, YamlRequest } from './yaml-messages';
 
-/** The limit per request; a content of 2 MiB takes the longest. */
+/** The CPU time limit per job, sized for a 2 MiB content. */
 const limitMs = 20_000;
 const threads = { size: 1, wallLimitMs: 60_000, maxWaiting: 32, maxHeapMb: 512 };
 
-/** Reads and writes YAML on another thread, so that it does not delay other requests. */
+/** Parses and serializes YAML in a worker thread, so that it does not block other requests. */
 @Injectable()
 export class YamlThread implements OnModuleDestroy {
   readonly #pool = new WorkerPool<YamlRequest, YamlReply>({ entry: workerEntry(__dirname, 'yaml.worker'), ...threads });
 
-  /** Writes each member as a mapping of its own, ending with a line break. */
+  /** Serializes each entry as a separate mapping that ends with a line break. */
   async write(members: readonly YamlMember[], margin = ''): Promise<readonly string[]> {
     const reply = await this.#ask({ kind: 'write', members, margin });
     return reply.kind === 'written' ? reply.texts : failUnexpected(reply);
   }
 
-  /** Reads the members of each mapping with its anchors, or why it is invalid. */
+  /** Returns the entries and anchors of each mapping, or its parse error. */
   async read(mappings: readonly string[], anchors: readonly KeptAnchor[], mostKept: number) {
     const reply = await this.#ask({ kind: 'read', mappings, anchors, mostKept });
     return reply.kind === 'read' ? reply.mappings : failUnexpected(reply);
   }
 
-  /** Without this, the thread would keep the process alive. */
+  /** The worker thread would otherwise keep the process alive. */
   async onModuleDestroy(): Promise<void> {
     await this.#pool.close();
   }
@@ -37,7 +37,10 @@ export class YamlThread implements OnModuleDestroy {
       return await this.#pool.run(request, [limitMs]);
     } catch (error) {
       if (error instanceof JobCutOff)
-        return reject('payload-too-large', `This YAML takes too long: ${error.message}. Send it as JSON.`);
+        return reject(
+          'payload-too-large',
+          `Processing this YAML takes too long: ${error.message}. Send it as JSON instead.`,
+        );
       throw refusalOfPool(error);
     }
   }

@@ -22,8 +22,8 @@ import { agreementOn, closeEnded, closeUndone, requireOver } from '../publicatio
 import { tryEach } from '../refused-items';
 
 /**
- * Applies all items or none, each by the rules of the command for a single config: role, precondition, and versions of the
- * schemas. Each makes a version, also if it changes nothing.
+ * Applies all items atomically, each under the rules of its single-config command: role, precondition and schema
+ * versions. Every item creates a version, even a no-op.
  */
 export const applyEachItem = defineCommand<ApplyChangeset, AppliedChangeset>({
   type: 'changeset.apply',
@@ -32,7 +32,7 @@ export const applyEachItem = defineCommand<ApplyChangeset, AppliedChangeset>({
   requires: anyUser,
   isForPrograms: true,
   apply: (state, payload, context) => applyAll(state, payload, context, applyItem),
-  /** The record names no project, because readers of one project may not know of the others. */
+  /** The record has no project ID, because members of one project must not learn about the others. */
   audit: ({ changesetId: id, title, note, reverts, items }, result) => {
     const what = `apply changeset ${JSON.stringify(title)}${note === null ? '' : `: ${note}`}`;
     const hash = result?.items
@@ -40,7 +40,7 @@ export const applyEachItem = defineCommand<ApplyChangeset, AppliedChangeset>({
       : hashOfProjects(projectsOf(items));
     return { subject: { type: 'changeset', id }, summary: sealSummary(what, hash) };
   },
-  /** The audit trails of the projects find the record by these rows. */
+  /** These rows link the record to each project's audit log. */
   noteRefusal(state, { items }, { index }) {
     for (const projectId of projectsOf(items)) state.append(refusedChangesets, { index, projectId });
   },
@@ -48,8 +48,7 @@ export const applyEachItem = defineCommand<ApplyChangeset, AppliedChangeset>({
 });
 
 /**
- * The same, but a config stays in its version if the item would change nothing. Only this one can publish a request, or change
- * a protected project in an emergency.
+ * Like version 1, but no-op items keep their version. Also supports publishing change requests and emergency changes.
  */
 export const applyChangeset = defineCommand<ApplyChangeset, AppliedChangeset>({
   ...applyEachItem,
@@ -72,13 +71,13 @@ export const applyChangeset = defineCommand<ApplyChangeset, AppliedChangeset>({
 });
 
 export interface EndChanges extends ApplyChangeset {
-  /** The request whose time is over. */
+  /** The ID of the change request that has expired. */
   readonly ends: string;
-  /** What stays as it is, because somebody has changed it since. */
+  /** Values that are left in place because they were modified after publishing. */
   readonly kept: readonly string[];
 }
 
-/** Takes back what a request changed until now. The node itself proposes it, so that it happens whoever has left. */
+/** Reverts an expired temporary change. Runs as the system, because the author may have left. */
 export const endChanges = defineCommand<EndChanges, AppliedChangeset>({
   ...applyEachItem,
   version: 3,
@@ -134,13 +133,13 @@ function applyItem(
 ): AppliedItem {
   const { projectId, key, operation } = item;
   const before = lastVersionOf(state, item);
-  // With a member after the spread of another object, V8 would make a hidden class for each item.
+  // With a spread followed by a property, V8 would create a new hidden class for every item.
   const command = Object.assign({}, item, { note });
   const { version } = commandOf[operation].apply(state, command as never, context);
   return { projectId, key, operation, version, previousVersion: operation === 'create' ? null : before };
 }
 
-/** Wraps the state for the command of a single config, to collect its event for the common one. */
+/** Wraps the state to collect the events of single-config commands, which are then emitted as one event. */
 const telling = (state: WritableState, told: ConfigEvent[]): WritableState => ({
   clusterVersion: state.clusterVersion,
   of: (table) => state.of(table),

@@ -19,7 +19,7 @@ export interface CreateConfig extends CheckedContent {
   readonly key: string;
 }
 
-/** The permission has made sure that the project exists. */
+/** The permission check guarantees that the project exists. */
 export const createConfig = defineCommand<CreateConfig, ConfigSummary>({
   type: 'config.create',
   version: 1,

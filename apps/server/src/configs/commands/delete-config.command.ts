@@ -15,7 +15,7 @@ export interface DeleteConfig extends Precondition, MayHaveNote, MayHaveBase, Ma
 
 export type ConfigDeletion = Readonly<{ version: number }>;
 
-/** A tombstone keeps the last version, so that a recreated key never repeats a version. */
+/** Leaves a tombstone with the last version, so that a recreated key never reuses a version number. */
 export const deleteConfig = defineCommand<DeleteConfig, ConfigDeletion>({
   type: 'config.delete',
   version: 1,

@@ -16,11 +16,14 @@ export interface DeleteSchema extends Precondition, MayHaveNote {
 export interface SchemaDeletion {
   readonly name: string;
   readonly version: number;
-  /** Of a schema that belonged to one. */
+  /** The owning project, if any. */
   readonly projectId?: string | null;
 }
 
-/** What deletes a schema until all members know `deletions`. Its versions stay in the history. */
+/**
+ * Deletes a schema immediately. Used until all nodes support restorable deletions. The schema's versions stay in the
+ * history.
+ */
 export const deleteSchemaAtOnce = defineCommand<DeleteSchema, SchemaDeletion>({
   type: 'schema.delete',
   version: 1,
@@ -32,7 +35,7 @@ export const deleteSchemaAtOnce = defineCommand<DeleteSchema, SchemaDeletion>({
     checkPrecondition({ ...schema, version }, payload);
     requireNoConfigs(state, schemaId);
     requireNotReferredTo(state, schemaId);
-    // This may have been on its way while the cluster version was raised, and a schema was hidden.
+    // This command may have been in flight while the cluster was upgraded and another schema was soft-deleted.
     const [hidden] = state.withDeleted(schemaReferences).list('byReferred', [schemaId]);
     if (hidden) reject('schema-in-use', 'A deleted schema that can be brought back refers to it.');
     state.of(schemas).delete(schemaId);

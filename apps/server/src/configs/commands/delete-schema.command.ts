@@ -9,7 +9,10 @@ import { requireUnused } from '../schema-change.rules';
 import type { DeleteSchema, SchemaDeletion } from './delete-schema-at-once.command';
 import { deleteSchemaAtOnce } from './delete-schema-at-once.command';
 
-/** Hides the schema. For a day `restoreSchema` brings it back with its versions; then `removeSchema` takes its row away. */
+/**
+ * Soft-deletes a schema. `restoreSchema` can restore it with its versions for one day, after which `removeSchema`
+ * purges it.
+ */
 export const deleteSchema = defineCommand<DeleteSchema, SchemaDeletion>({
   ...deleteSchemaAtOnce,
   version: 3,

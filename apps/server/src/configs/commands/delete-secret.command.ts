@@ -13,7 +13,7 @@ export interface DeleteSecret extends SecretName {
   readonly expectedVersion: number | null;
 }
 
-/** Forgets the value. The name keeps its version, so that it never stands for two values. */
+/** Erases the value but keeps the row, so that a name and version never refer to two different values. */
 export const deleteSecret = defineCommand<DeleteSecret, { readonly version: number }>({
   type: 'secret.delete',
   version: 1,

@@ -19,21 +19,21 @@ export interface SecretName {
 }
 
 export interface PutSecret extends SecretName {
-  /** For which the value was encrypted. */
+  /** The version that the value was encrypted for. */
   readonly version: number;
   readonly sealed: string;
-  /** The version that the caller replaces; 0 for none. Null if they don't care. */
+  /** The version to replace: 0 if the secret must not exist, null to skip the check. */
   readonly expectedVersion: number | null;
-  /** The index of the state in which the configs that refer to it were checked. */
+  /** The log index at which the referencing configs were validated. */
   readonly checkedIndex: number;
 }
 
-/** How many names a project can have, those of deleted secrets included. */
+/** Per project, including the names of deleted secrets. */
 const mostNames = 1_000;
 
 /**
- * Stores a new value, and gives the configs that refer to it their next version, so that everybody who follows them hears of it.
- * Nobody approves it, because nobody could see what they approve.
+ * Stores a secret value and bumps the version of every config that references it, so that watchers are notified. Needs
+ * no approval, because a reviewer could not see the value anyway.
  */
 export const putSecret = defineCommand<PutSecret, { readonly name: string; readonly version: number }>({
   type: 'secret.put',
@@ -52,7 +52,7 @@ export const putSecret = defineCommand<PutSecret, { readonly name: string; reado
     requireNothingNewSince(state, using, checkedIndex);
     const stamp = held && held.sealed !== null ? { ...held, ...stampChange(context) } : stampCreation(context);
     const secret = state.of(secrets).put({ ...stamp, projectId, name, version, sealed });
-    // Before the configs, whose listeners need it.
+    // Emit this before the config events, whose listeners need the new value.
     state.emit(secretPut({ secret, before: held }));
     const changes = using.map((config) =>
       configUpdated({ config: putNewValue(state, config, name, version, context) }),
@@ -68,7 +68,7 @@ export const putSecret = defineCommand<PutSecret, { readonly name: string; reado
   }),
 });
 
-/** Rejects if the present version is another one than the caller expects. A deleted secret has none. */
+/** Rejects unless the current version is the expected one. A deleted secret counts as version 0. */
 export function requireVersion(
   held: { readonly version: number; readonly sealed: string | null } | undefined,
   expectedVersion: number | null,

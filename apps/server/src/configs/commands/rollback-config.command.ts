@@ -14,7 +14,7 @@ import {
   withUrgency,
 } from '../config.rules';
 
-/** The state has no history, so the command contains the old content. */
+/** The in-memory state has no history, so the command carries the old content. */
 export interface RollbackConfig extends CheckedContent, Precondition {
   readonly projectId: string;
   readonly key: string;

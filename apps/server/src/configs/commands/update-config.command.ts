@@ -18,9 +18,9 @@ import {
 export interface UpdateConfig extends CheckedContent, Precondition {
   readonly projectId: string;
   readonly key: string;
-  /** The caller named the schema; else it is the one that the config had when the content was checked. */
+  /** True if the caller specified the schema. Otherwise `schemaId` is the config's schema at validation time. */
   readonly namesSchema: boolean;
-  /** The version whose content and schema this brings back. Only in clusters whose members all keep it. */
+  /** The version whose content and schema this update restores. Only sent once all nodes support it. */
   readonly targetVersion?: number;
 }
 
@@ -35,7 +35,7 @@ export const updateConfig = defineCommand<UpdateConfig, ConfigSummary>({
     requireKnownVersion(before, payload);
     if (schemaId !== before.schemaId) {
       if (!namesSchema) reject('schema-changed');
-      // What ends is taken back whoever is gone by then.
+      // Expiry runs as the system, so skip the role check: the author may have left.
       if (context.agreedBy !== 'end') requireProjectRole(state, context, projectId, 'admin');
     }
     const config = putNextVersion(state, before, payload, context);

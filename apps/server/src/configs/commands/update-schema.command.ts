@@ -22,18 +22,18 @@ import { requireNothingNewSince } from '../schema-change.rules';
 
 export interface UpdateSchema extends Precondition, MayHaveNote {
   readonly schemaId: string;
-  /** Left out, it stays. */
+  /** Unchanged if omitted. */
   readonly name?: string;
   readonly description?: string | null;
   readonly content: string;
   readonly draft: string;
   readonly schemaUri: string | null;
   readonly references: readonly string[];
-  /** The versions that the content refers to, transitively. */
+  /** The schema versions that the content references, transitively. */
   readonly closure: readonly SchemaVersionRef[];
-  /** The index of the state in which the affected configs were checked. */
+  /** The log index at which the affected configs were validated. */
   readonly checkedIndex: number;
-  /** Whom it belongs to from now on; left out, it stays. Not before all members understand `ownedSchemas`. */
+  /** The new owning project. Unchanged if omitted. Only sent once all nodes support `ownedSchemas`. */
   readonly projectId?: string | null;
 }
 

@@ -4,5 +4,5 @@ import { diffTexts } from './diff-text';
 
 const encoder = new TextEncoder();
 
-/** Encoded here, so that the main thread only has to forward the bytes. */
+/** Encode in the worker, so that the main thread only has to forward the bytes. */
 answerRequests((request: DiffRequest) => encoder.encode(diffTexts(request)));

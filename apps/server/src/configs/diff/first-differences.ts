@@ -2,25 +2,25 @@ import type { JsonValue } from '@config-guardian/values';
 import type { ShownChangeDto } from '../config-revisions.dto';
 import { isJsonArray, JsonText, jsonText, longestPart, parseStored, shorten } from '@config-guardian/values';
 
-/** Of one change, however many values it has changed. */
+/** The number of changed values shown per change. */
 export const mostShown = 5;
-/** In a list, a longer value tells nobody anything. */
+/** Longer values are omitted, because they are unreadable in a list. */
 const longest = 1_000;
 
 type Change = Omit<ShownChangeDto, 'isCut'>;
 
 const isLong = (value: JsonValue | undefined): boolean => value !== undefined && jsonText(value).length > longest;
 
-/** Longer differences of one config are told as one. */
+/** A config's diff that is larger than this is reported as one replacement. */
 export const longestDifference = 256 * 1024;
 
-/** The first of what may be thousands of changes between two contents, without values that are too long to read. */
+/** Returns the first few changes of a possibly large diff, omitting long values. */
 export function firstDifferences(
   { text }: JsonText,
   contents: readonly [before: string | null, after: string | null],
   most: number,
 ): { readonly changes: readonly ShownChangeDto[]; readonly hasMore: boolean } {
-  // Only a change of the whole content can exceed the limit. Parsing it would block the event loop.
+  // Only a replacement of the whole content can exceed the limit. Parsing it would block the event loop.
   const all = text.length > longestDifference ? [wholeChange(...contents)] : parseChanges(text);
   const changes = all.slice(0, most).map(({ before, after, ...place }) => ({
     ...place,
@@ -34,7 +34,7 @@ export function firstDifferences(
 
 function parseChanges(text: string): readonly Change[] {
   const all = parseStored(text);
-  if (!isJsonArray(all)) throw new Error('differences are no list');
+  if (!isJsonArray(all)) throw new Error('the diff is not an array');
   return all as unknown as readonly Change[];
 }
 

@@ -14,7 +14,7 @@ describe('TextDiff', () => {
     return { text, ...(JSON.parse(`{${text}}`) as JsonDiff) };
   };
 
-  it('says nothing of equal texts', async () => {
+  it('returns an empty diff for equal contents', async () => {
     const { patch, changes } = await between({ a: 1 }, { a: 1 });
     expect({ patch, changes }).toEqual({ patch: [], changes: [] });
   });
@@ -22,7 +22,7 @@ describe('TextDiff', () => {
   it.each([
     ['short', 10],
     ['long', 20_000],
-  ])('tells one change in %s texts', async (_length, items) => {
+  ])('reports a single change in %s contents', async (_length, items) => {
     const rows = Array.from({ length: items }, (_, index) => `é${index}`);
     const { patch, changes } = await between({ port: 1, rows }, { port: 2, rows });
     expect(patch).toEqual([{ op: 'replace', path: '/port', value: 2 }]);
@@ -31,21 +31,21 @@ describe('TextDiff', () => {
 
   it.each<[string, unknown, unknown]>([
     [
-      'a long name over many changes',
+      'many changes under a long field name',
       { ['k'.repeat(400_000)]: new Array(50_000).fill(0) },
       { ['k'.repeat(400_000)]: new Array(50_000).fill(1) },
     ],
     [
-      'many members renamed',
+      'many renamed fields',
       Object.fromEntries(Array.from({ length: 60_000 }, (_, n) => [`k${n}`, n])),
       Object.fromEntries(Array.from({ length: 60_000 }, (_, n) => [`j${n}`, n])),
     ],
     [
-      'an array in another order',
+      'a reordered array',
       Array.from({ length: 100_000 }, (_, n) => n),
       Array.from({ length: 100_000 }, (_, n) => (n * 7919) % 100_000),
     ],
-  ])('stays small for %s, and holds nobody up', async (_what, from, to) => {
+  ])('limits the diff size and does not block the event loop for %s', async (_what, from, to) => {
     let isPending = true;
     const comparing = between(from, to).finally(() => (isPending = false));
     let turns = 0;

@@ -5,12 +5,12 @@ import { JobCutOff, JobStarved, WorkerPool } from '../../common/threads/worker-p
 import type { DiffRequest } from './diff-text';
 import { diffTexts, replacementText } from './diff-text';
 
-/** Texts with a smaller total length are compared on the main thread, which takes a few milliseconds at most. */
+/** Inputs up to this combined length are diffed on the main thread, which takes a few milliseconds at most. */
 const shortTexts = 16 * 1024;
 const limitMs = 5000;
 const threads = { size: 1, wallLimitMs: 8000, maxWaiting: 32, maxHeapMb: 512 };
 
-/** Compares canonical texts, long ones on another thread so that they do not delay other requests. */
+/** Diffs canonical JSON texts. Large ones are diffed in a worker thread, so that they do not block other requests. */
 export class TextDiff {
   readonly #pool = new WorkerPool<DiffRequest, Uint8Array>({
     entry: workerEntry(__dirname, 'diff.worker'),
@@ -18,9 +18,8 @@ export class TextDiff {
   });
 
   /**
-   * The members `patch` and `changes` of a JSON object, as text or bytes. What cannot be compared within the limits of
-   * time and memory is told as one replacement. Rejects `overloaded` when too many are waiting, `not-ready` when
-   * closed.
+   * Returns the `patch` and `changes` fields as JSON text or bytes. A diff that exceeds the time or memory limit is
+   * reported as one replacement. Rejects with `overloaded` if the queue is full, and with `not-ready` after `close`.
    */
   async between(request: DiffRequest): Promise<string | Uint8Array> {
     if (request.before === request.after) return '"patch":[],"changes":[]';
@@ -33,7 +32,7 @@ export class TextDiff {
     }
   }
 
-  /** Returns only the list of changes; null stands for the state before a creation and after a deletion. */
+  /** Returns only the list of changes. `before` is null for a creation, and `after` is null for a deletion. */
   async changes(before: string | null, after: string | null, maxBytes: number): Promise<JsonText> {
     if (before === null || after === null) {
       const [kind, side, text] = before === null ? ['added', 'after', after] : ['removed', 'before', before];

@@ -8,10 +8,10 @@ import { configSummary } from '../config.rules';
 import type { KeyThen, ProjectThen } from './keys-then';
 import type { PastMoment } from './past-moments';
 
-/** A config as it was. Contents are long, and read one group after the other: see `ConfigVersions`. */
+/** A config's metadata at a point in time. Contents can be large and are read in batches through `ConfigVersions`. */
 export interface ConfigThen extends ConfigSummary {
   readonly baseVersion: number | null;
-  /** Of the content. */
+  /** The size of the content. */
   readonly bytes: number;
 }
 
@@ -22,19 +22,19 @@ interface Row extends Omit<ConfigThen, 'projectId' | 'modIndex' | 'createdAt' | 
   readonly updatedAt: Date | string;
 }
 
-/** A version of the config a little before the wanted one. */
+/** A version shortly before the one being searched for. */
 interface Near {
   readonly key: string;
   readonly version: number;
 }
 
-/** The last few versions are read one after the other, which is faster than to go on halving. */
+/** The last few versions are scanned sequentially, which is faster than continuing the binary search. */
 const nearVersions = 32;
 
 /**
- * Versions have no gaps and their indexes grow, so the last one up to an index is found by halving: `step` begins as the
- * greatest power of two that the newest version reaches. It ends less than `nearVersions` before the wanted version. To read
- * all versions of a config could take seconds.
+ * Binary search for the last version at or before a log index, because scanning all versions of a config could take
+ * seconds. Versions have no gaps and their log indexes increase. `step` starts at the largest power of two that does
+ * not exceed the newest version. The search stops fewer than `scanWindow` versions before the target.
  */
 const versionsNear = `
   SELECT wanted.key, near.version FROM unnest($2::text[], $3::integer[]) AS wanted(key, step), LATERAL (
@@ -50,7 +50,7 @@ const versionsNear = `
     SELECT version FROM halving WHERE step < ${nearVersions}
   ) AS near`;
 
-/** Who created a config is asked only where the state does not know. */
+/** The creator is looked up only if the in-memory state does not have it. */
 const revisionsThen = `
   SELECT wanted.key, revision.*, creation.* FROM unnest($2::text[], $3::integer[], $4::boolean[]) AS wanted(key, near, lived_before),
   LATERAL (
@@ -71,7 +71,7 @@ const greatestStep = (newestVersion: number): number => 2 ** (31 - Math.clz32(ne
 
 const isoOf = (time: Date | string): string => new Date(time).toISOString();
 
-/** What the keys of a project held at a moment. */
+/** Loads the configs that a project had at a point in time. */
 @Injectable()
 export class ConfigsThen {
   constructor(
@@ -79,7 +79,7 @@ export class ConfigsThen {
     private readonly history: History,
   ) {}
 
-  /** By key, without those that had no config then. */
+  /** Returns the configs by key, omitting keys that had no config at that time. */
   async find(
     { projectId, moment }: ProjectThen,
     keys: readonly KeyThen[],

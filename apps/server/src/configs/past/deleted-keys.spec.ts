@@ -1,18 +1,18 @@
 import { DeletedKeys } from './deleted-keys';
 
-describe('deleted keys', () => {
+describe('DeletedKeys', () => {
   const included = (keys: DeletedKeys, modIndex = 5): readonly string[] =>
     ['a', 'b', 'c', 'd', 'e'].filter((key) => keys.mayInclude({ key, modIndex }));
 
-  it('include no other key when they are all', () => {
+  it('includes only the listed keys if the list is complete', () => {
     expect(included(new DeletedKeys(['b', 'd'], { index: 5, isAll: true }))).toEqual(['b', 'd']);
   });
 
-  it('may include every key after the last when there are more', () => {
+  it('may include any key after the last one if the list is truncated', () => {
     expect(included(new DeletedKeys(['b', 'd'], { index: 5, isAll: false }))).toEqual(['b', 'd', 'e']);
   });
 
-  it('may include what has changed since they were read', () => {
+  it('may include any config that changed after the list was read', () => {
     expect(included(new DeletedKeys(['b'], { index: 5, isAll: true }), 6)).toEqual(['a', 'b', 'c', 'd', 'e']);
   });
 });

@@ -1,20 +1,20 @@
 import type { ConfigEntity } from '../config.entity';
 
-/** How far the given keys are complete. */
+/** Describes how complete the list of keys is. */
 interface Completeness {
-  /** Deletions up to this log index are among them. */
+  /** The list covers deletions up to this log index. */
   readonly index: number;
-  /** False if only the first keys are given. */
+  /** False if the list was truncated. */
   readonly isAll: boolean;
 }
 
 /**
- * Keys of a project that were deleted after a moment, in their order. Only they can have had another config then than the
- * present one: of all others the state knows when they were created.
+ * The sorted keys of a project that were deleted after a point in time. Only these keys can have belonged to an
+ * earlier, since deleted config. For all other keys, the creation time in the state is enough.
  */
 export class DeletedKeys {
   readonly #keys: ReadonlySet<string>;
-  /** Keys after it may have been deleted too. */
+  /** Set if the list was truncated: later keys may also have been deleted. */
   readonly #last: string | undefined;
 
   constructor(
@@ -25,7 +25,7 @@ export class DeletedKeys {
     this.#last = known.isAll ? undefined : keys.at(-1);
   }
 
-  /** A config that has changed since may have been deleted and created again in the meantime. */
+  /** A config that changed after the list was read may have been deleted and recreated in the meantime. */
   mayInclude({ key, modIndex }: Pick<ConfigEntity, 'key' | 'modIndex'>): boolean {
     return this.#keys.has(key) || modIndex > this.known.index || (this.#last !== undefined && key > this.#last);
   }

@@ -7,19 +7,19 @@ import type { ConfigEntity } from '../config.entity';
 import { configs, configTombstones } from '../configs.table';
 import type { PastMoment } from './past-moments';
 
-/** A project as it is, or as it was at a moment. */
+/** A project in its current state, or at a point in time. */
 export interface ProjectThen {
   readonly projectId: string;
   readonly moment?: PastMoment | undefined;
 }
 
-/** A key that had a config then, or may have had one. */
+/** A key that had, or may have had, a config at a point in time. */
 export type KeyThen =
-  /** It is still as it was. */
+  /** Unchanged since then. */
   | { readonly key: string; readonly config: ConfigEntity }
-  /** It was there, and was changed since. */
+  /** Existed then and has changed since. */
   | { readonly key: string; readonly changed: ConfigEntity }
-  /** Only the history knows: it was deleted since, or created again. */
+  /** Deleted or recreated since, so the history must be consulted. */
   | { readonly key: string; readonly newestVersion: number };
 
 interface Keyed {
@@ -40,7 +40,7 @@ export function firstOf<Item>(items: Iterable<Item>, most: number): readonly Ite
   return first;
 }
 
-/** Two lists in the order of their keys as one, with what both have under the same key side by side. */
+/** Performs a full outer join of two lists that are sorted by key. */
 export function* sideBySide<One extends Keyed, Other extends Keyed>(
   ones: Iterable<One>,
   others: Iterable<Other>,
@@ -56,7 +56,7 @@ export function* sideBySide<One extends Keyed, Other extends Keyed>(
   }
 }
 
-/** In their order. All that the state can tell is told, so that few have to be looked up in the history. */
+/** Yields keys in sorted order, using the in-memory state where possible so that few need a history lookup. */
 export function* keysThen(
   state: StateView,
   { projectId, moment }: ProjectThen,
@@ -74,7 +74,7 @@ export function* keysThen(
   }
 }
 
-/** Undefined if there was no config of this key then. */
+/** Classifies one key. Returns undefined if it had no config at that time. */
 export function keyThen(
   moment: PastMoment | undefined,
   config: ConfigEntity | undefined,

@@ -24,14 +24,14 @@ import { PastMoments } from './past-moments';
 
 type ConfigItem = ConfigView & { readonly content?: JsonText };
 
-/** How many keys are looked up at once: after a few that had nothing, more. */
+/** Upper limit on keys per batch. Batches start at the page size and double until the page is full. */
 const mostAtOnce = 1_000;
-/** Of the contents that are in memory at once. */
+/** Limits how many contents are held in memory at a time. */
 const atOnce = { items: 100, size: 4 * 1024 ** 2 } as const;
 
 const parameter = 'at';
 
-/** Answers for a moment what the lists of configs answer for now. */
+/** Lists and gets configs as they were at a point in time. */
 @Injectable()
 export class PastConfigs {
   constructor(
@@ -48,7 +48,7 @@ export class PastConfigs {
     context: RequestContext,
   ): Promise<Page<ConfigItem>> {
     if (query.q) {
-      const message = 'goes without at: only what configs are now is searched';
+      const message = 'cannot be combined with at; only current configs can be searched';
       reject('validation-failed', { errors: [{ parameter: 'q', message }] });
     }
     const after = query.cursor === undefined ? undefined : keyIn(query.cursor);
@@ -66,7 +66,7 @@ export class PastConfigs {
       state.of(configTombstones).get(projectId, key),
     );
     const then = found && (await this.configsThen.find({ projectId, moment }, [found], context)).get(key);
-    if (!then) return reject('config-not-found', `There was no config ${key} at ${moment.at}.`);
+    if (!then) return reject('config-not-found', `Config ${key} did not exist at ${moment.at}.`);
     const content = await this.#contentsOf(projectId, [then]);
     const { baseVersion } = then;
     return { ...this.#present(then, context), ...(baseVersion !== null && { baseVersion }), content: content(then) };

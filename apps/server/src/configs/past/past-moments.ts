@@ -10,31 +10,31 @@ import { ConsensusService } from '../../consensus/consensus.service';
 import { History } from '../../consensus/history';
 import { DeletedKeys } from './deleted-keys';
 
-/** A moment in the past of a project. What was written in that very millisecond is there already. */
+/** A point in a project's history. Inclusive: it covers writes made in the same millisecond. */
 export interface PastMoment {
-  /** Written as the times of rows are, so that it can be compared with them. */
+  /** In the same format as row timestamps, so that the two can be compared as strings. */
   readonly at: string;
-  /** The last log index that was written by then. */
+  /** The last log index written at or before that time. */
   readonly index: number;
-  /** Since then. */
+  /** The keys deleted since that time. */
   readonly deleted: DeletedKeys;
 }
 
-/** What of the project is wanted at the moment. */
+/** The range of keys to read. */
 export interface PastRange {
   readonly projectId: string;
-  /** Only keys after this one. */
+  /** Only keys greater than this one. */
   readonly after?: string | undefined;
 }
 
-/** The time of log entries never goes back. */
+/** Relies on log timestamps never decreasing. */
 const lastIndexAt = 'SELECT index FROM audit_records WHERE at <= $1 ORDER BY at DESC, index DESC LIMIT 1';
 const momentOfProject = `SELECT moment.index, ARRAY(
     SELECT DISTINCT key FROM config_revisions
       WHERE project_id = $2 AND operation = 'delete' AND key > $3 AND mod_index > moment.index ORDER BY key LIMIT $4
   ) AS deleted FROM (SELECT coalesce((${lastIndexAt}), 0) AS index) AS moment`;
 
-/** More than a page needs, unless most of what the project had was deleted. */
+/** Enough for any page, unless most of the project's configs were deleted. */
 const mostDeleted = 1_000;
 
 @Injectable()
@@ -44,7 +44,9 @@ export class PastMoments {
     private readonly history: History,
   ) {}
 
-  /** Refuses the future. `place` is where the request has the time, for the error. */
+  /**
+   * Resolves a timestamp to a log index, rejecting future times. `location` identifies the input in validation errors.
+   */
   async find(
     { projectId, after = '' }: PastRange,
     text: string,
@@ -54,7 +56,7 @@ export class PastMoments {
     const refuse = (message: string): never => reject('validation-failed', { errors: [{ ...place, message }] });
     const moment = parseRfc3339(text) ?? refuse(isMomentMessage);
     const { now } = this.consensus;
-    if (moment.epochMs > now) refuse(`must not be in the future: it is ${new Date(now).toISOString()}`);
+    if (moment.epochMs > now) refuse(`must not be in the future (the current time is ${new Date(now).toISOString()})`);
     const at = notAfter(moment);
     const { appliedIndex } = this.consensus;
     const [found] = await this.history.at(appliedIndex, deadline, (transaction) =>
@@ -65,7 +67,10 @@ export class PastMoments {
     return { at, index: Number(index), deleted: new DeletedKeys(deleted, known) };
   }
 
-  /** The last log index before the time, which may be to come. `text` is one that `IsMoment` has let pass. */
+  /**
+   * Returns the last log index strictly before a time, which may be in the future. `text` must be a validated
+   * timestamp.
+   */
   indexBefore(text: string, { deadline }: Pick<RequestContext, 'deadline'>): Promise<number> {
     const { epochMs, nanoseconds } = parseRfc3339(text) ?? { epochMs: 0, nanoseconds: 0 };
     const last = nanoseconds > 0 ? epochMs : epochMs - 1;

@@ -6,18 +6,18 @@ import type { ConfigEntity } from '../config.entity';
 import { configs } from '../configs.table';
 import { Slices } from '../../common/slices';
 
-/** A new value gives each of them its next version, in one entry of the log. */
+/** Limits the configs that reference one secret, because a rotation updates all of them in one log entry. */
 const mostUses = 1_000;
-/** Several writes at the same time may pass the limit, and then the secret still has to take a new value. */
+/** Concurrent writes can exceed `maxReferences`, and the secret must still be rotatable. */
 const mostChangedTogether = 2 * mostUses;
-/** The characters of all their contents, which the entry writes again. */
+/** Limits the total characters of those configs, whose contents the rotation rewrites. */
 const mostSize = 16 * 1024 ** 2;
-/** Contents up to this size always fit, so that most writes need not look at the others. */
+/** Contents up to this size always fit, so most writes can skip scanning the other configs. */
 const smallSize = mostSize / mostUses;
-/** Leaves room for the most small contents beside the large ones, and for writes at the same time. */
+/** Leaves room for the maximum number of small configs on top of the large ones, and for concurrent writes. */
 const mostSizeTogether = 4 * mostSize;
 
-/** The configs that refer to the secret, in the order of their keys. */
+/** Returns the configs that reference the secret, sorted by key. */
 export function usesOf(state: StateView, projectId: string, name: string): readonly ConfigEntity[] {
   const using: ConfigEntity[] = [];
   for (const { row } of state.of(configs).walk('byProject', [projectId])) if (usesSecret(row, name)) using.push(row);
@@ -25,8 +25,8 @@ export function usesOf(state: StateView, projectId: string, name: string): reado
 }
 
 /**
- * Rejects a config that refers to a secret with as many uses as there can be, or with as long ones. `size`: the characters of its
- * new content.
+ * Rejects a config if it would push a secret over the limit on the number or total size of referencing configs. `size`
+ * is the length of its new content.
  */
 export async function requireRoomForUse(
   state: StateView,
@@ -53,11 +53,11 @@ export async function requireRoomForUse(
 
 interface Usage {
   count: number;
-  /** Total characters of the configs that are larger than `smallSize`. */
+  /** Total characters of the configs larger than `smallContentChars`. */
   large: number;
 }
 
-/** Counts all names in one pass over the project. */
+/** Computes the usage of all given secrets in one pass over the project's other configs. */
 async function usageByOthers(
   state: StateView,
   { projectId, key }: { readonly projectId: string; readonly key: string },
@@ -84,7 +84,7 @@ const wayOut = 'put its value under a second name too.';
 
 const sizeOf = (using: readonly ConfigEntity[]): number => using.reduce((sum, { content }) => sum + content.length, 0);
 
-/** For appliers: rejects a new value that would change more than one entry of the log can. */
+/** Called from `apply`. Rejects a rotation that would not fit in one log entry. */
 export function requireRoomForChange(name: string, using: readonly ConfigEntity[]): void {
   if (using.length > mostChangedTogether)
     reject('too-many-secrets', `More than ${mostChangedTogether} configs refer to ${name}.`);
@@ -97,8 +97,8 @@ export function requireRoomForChange(name: string, using: readonly ConfigEntity[
 }
 
 /**
- * For appliers: the new value was checked in all these configs, as they were at `checkedIndex`. Rejects if one of them, or what
- * judges it, has changed since.
+ * Called from `apply`. The new value was validated against these configs at `checkedIndex`. Rejects if any of them, or
+ * their schemas, has changed since.
  */
 export function requireNothingNewSince(state: StateView, using: readonly ConfigEntity[], checkedIndex: number): void {
   if (using.some(({ modIndex }) => modIndex > checkedIndex)) reject('schema-changed');

@@ -12,7 +12,7 @@ import { putSecret } from '../commands/put-secret.command';
 import { PutSecretDto, SecretDto } from './secrets.dto';
 import { SecretsService } from './secrets.service';
 
-/** No route gives a value back. */
+/** Secrets are write-only here: no route in this controller returns a value. */
 @ApiTags('Secrets')
 @ApiBearerAuth()
 @ForPrograms()
@@ -25,7 +25,9 @@ export class SecretsController {
   @ApiOperation({
     operationId: 'listSecrets',
     summary: 'List the secrets of a project',
-    description: 'Their names and versions, and the configs that refer to them; never a value. Members of the project.',
+    description:
+      'Returns the name and version of each secret, and the configs that reference it. Values are never returned. ' +
+      'Requires the `viewer` role.',
   })
   @Reads(PageOf(SecretDto), { list: true, problems: ['project-not-found'] })
   list(@Param('projectId') projectId: string, @Query() query: PageQuery, @Ctx() context: RequestContext) {
@@ -37,9 +39,10 @@ export class SecretsController {
   @CheckedAgainOnApply()
   @ApiOperation({
     operationId: 'putSecret',
-    summary: 'Give a secret its value',
+    summary: 'Set or rotate a secret',
     description:
-      'Makes it, or replaces its value. The configs that refer to it take their next version, without an approval, and services get the new value at once. Editors of the project.',
+      'Creates the secret or replaces its value. Configs that reference it get a new version without approval, ' +
+      'and services receive the new value immediately. Requires the `editor` role.',
   })
   @Writes(SecretDto, {
     problems: [
@@ -63,7 +66,8 @@ export class SecretsController {
   @ApiOperation({
     operationId: 'deleteSecret',
     summary: 'Delete a secret',
-    description: 'Only if no config refers to it. Its value cannot be brought back. Editors of the project.',
+    description:
+      'Fails while any config references the secret. The value cannot be restored. Requires the `editor` role.',
   })
   @Writes(null, {
     status: 204,

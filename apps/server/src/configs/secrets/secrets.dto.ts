@@ -11,17 +11,17 @@ const expectedVersion = {
   minimum: 0,
   maximum: largestVersion,
   example: 3,
-  description: 'Change it only if this is its current version; 0 if there must be none.',
+  description: 'Only write the secret if this is its current version. Use 0 to require that it does not exist.',
 } as const;
-const versionMessage = { message: 'must be a whole number from 0' };
+const versionMessage = { message: 'must be a non-negative integer' };
 
 export class PutSecretDto {
   @ApiProperty({
     example: 's3cret',
     description:
-      'A text of 1 to 65,536 bytes in UTF-8. No answer ever shows it; services get it where a config refers to it.',
+      'The secret value, 1 to 65,536 bytes of UTF-8. It is only ever delivered to services, in configs that reference it.',
   })
-  @IsString({ message: 'must be a text' })
+  @IsString({ message: 'must be a string' })
   readonly value: string;
 
   @ApiPropertyOptional(expectedVersion)
@@ -32,7 +32,7 @@ export class PutSecretDto {
   readonly expectedVersion?: number;
 }
 
-/** What is known of a secret without its value. */
+/** A secret's metadata, without its value. */
 export class SecretDto extends StampedDto {
   @ApiProperty({ example: '9b1d3c52-6a0f-4d0e-8a55-1f6f4f1f0a11' })
   readonly projectId: string;
@@ -40,17 +40,22 @@ export class SecretDto extends StampedDto {
   @ApiProperty(secretName)
   readonly name: string;
 
-  @ApiProperty({ type: 'integer', minimum: 1, example: 3, description: 'Each new value is the next one.' })
+  @ApiProperty({ type: 'integer', minimum: 1, example: 3, description: 'Incremented each time the value is set.' })
   readonly version: number;
 
-  @ApiProperty({ type: [String], example: ['checkout'], description: 'The keys of the configs that refer to it.' })
+  @ApiProperty({
+    type: [String],
+    example: ['checkout'],
+    description: 'The keys of the configs that reference this secret.',
+  })
   readonly usedBy: readonly string[];
 
   @ApiProperty({
     type: [String],
     example: [],
     description:
-      'Configs that name it but were written before the project had a secret. For them the reference is content like any other, until they are published again.',
+      'The keys of configs that contain a reference to this secret but were written before the project had any ' +
+      'secrets. The reference is treated as plain content until the config is published again.',
   })
   readonly namedBy: readonly string[];
 

@@ -16,7 +16,7 @@ afterAll(closeValidator);
 const db = { $secret: 'db' };
 const place = { projectId: 'p1', name: 'db' };
 
-/** A project with a schema for its configs. */
+/** Creates a project and a schema for its configs. */
 async function aProject(schema: JsonValue) {
   const machine = aConfigMachine();
   const everyVersion = { requireUnderstood: { value: () => undefined } };
@@ -29,7 +29,7 @@ async function aProject(schema: JsonValue) {
   const { id: schemaId } = await schemas.create(named('any', schema), aContext());
   const refused = (change: Promise<unknown>): Promise<Rejected> =>
     change.then(
-      () => Promise.reject(new Error('was not refused')),
+      () => Promise.reject(new Error('expected a rejection')),
       (error: Rejected) => error,
     );
   return {
@@ -42,7 +42,7 @@ async function aProject(schema: JsonValue) {
   };
 }
 
-/** The changes of schemas on a node that has another key. */
+/** Creates the schema change service of a node that has a different encryption key. */
 function changesWithout(machine: ReturnType<typeof aConfigMachine>): SchemaChangesService {
   const consensus = consensusOf(machine);
   const held = new HeldSchemas(consensus, machine.events);
@@ -51,18 +51,18 @@ function changesWithout(machine: ReturnType<typeof aConfigMachine>): SchemaChang
   return new SchemaChangesService(consensus, checks, new SchemaImpact(consensus, checks, validator, values), held);
 }
 
-it.each([10, 240, 256, 300])('a refusal tells no value in a member whose name has %i characters', async (length) => {
+it.each([10, 240, 256, 300])('does not leak a secret in errors for a field name of %i characters', async (length) => {
   const { put, create, refused } = await aProject({ additionalProperties: { enum: ['allowed'] } });
   await put('s3cret');
   const { code, message, detail } = await refused(create('app', { ['n'.repeat(length)]: db }));
   expect([code, detail.errors]).toEqual([
     'content-invalid',
-    [expect.objectContaining({ message: 'is the secret "db", whose value does not fit "enum" in the schema' })],
+    [expect.objectContaining({ message: 'is the secret "db", whose value does not satisfy "enum" in the schema' })],
   ]);
   expect(message + JSON.stringify(detail)).not.toContain('s3cret');
 });
 
-it('validate keeps an error whose shortened path is also that of a secret', async () => {
+it('reports an error even if its truncated path equals that of a secret', async () => {
   const properties = { password: { type: 'string', minLength: 20, pattern: '^x' }, port: { type: 'integer' } };
   const { put, create, validate } = await aProject({ additionalProperties: { properties } });
   await put('x'.repeat(20));
@@ -72,7 +72,7 @@ it('validate keeps an error whose shortened path is also that of a secret', asyn
   expect(await withPort(80)).toMatchObject({ valid: true, errors: [] });
 });
 
-it('a config has at most the length of a content with its values too', async () => {
+it('applies the content size limit after resolving secrets', async () => {
   const { put, create, refused } = await aProject({});
   await put('x'.repeat(60_000));
   await create('fits', Array(17).fill(db));
@@ -82,11 +82,11 @@ it('a config has at most the length of a content with its values too', async () 
     ...tooLong,
     message: expect.stringMatching(/^fits: /),
   });
-  // A character may take several bytes.
+  // The limit is in bytes, not characters.
   expect(await refused(put('ü'.repeat(32_000)))).toMatchObject(tooLong);
 });
 
-it('a schema is judged with few configs at once if their values are long', async () => {
+it('validates configs with large secrets in small batches', async () => {
   const { put, create, impact } = await aProject({});
   await put('x'.repeat(60_000));
   for (const key of ['a', 'b', 'c', 'd']) await create(key, Array(17).fill(db));
@@ -96,16 +96,16 @@ it('a schema is judged with few configs at once if their values are long', async
   expect(Math.max(...lengths)).toBeLessThan(3 * 1024 ** 2);
 });
 
-it('a refused value is told with the configs and the rules that it breaks', async () => {
+it('names the configs and keywords that reject a new secret value', async () => {
   const { put, create, refused } = await aProject({ additionalProperties: { minLength: 4, pattern: '^s' } });
   await put('s3cret');
   await create('app', { password: db });
   const { message, detail } = await refused(put('xyz'));
-  expect(message).toBe('With this value these configs would break their schemas: app (minLength, pattern).');
+  expect(message).toBe('This value would make the following configs invalid: app (minLength, pattern).');
   expect(JSON.stringify(detail)).not.toContain('xyz');
 });
 
-it('a lost key stops a change of the schema only where it matters, and says what to do', async () => {
+it('blocks a schema change on a missing encryption key only if it affects the secret', async () => {
   const password = { minLength: 4 };
   const { machine, schemaId, put, create, refused } = await aProject({ properties: { password } });
   await put('s3cret');
@@ -117,11 +117,11 @@ it('a lost key stops a change of the schema only where it matters, and says what
   const { code, message } = await refused(impact({ properties: { password: { minLength: 5 } } }));
   expect([code, message]).toEqual([
     'secrets-key-missing',
-    'Nobody can tell whether app in p1 would stay valid. The secret db is encrypted with the key "a", which SECRETS_KEYS of this node does not have. Add the key to SECRETS_KEYS again, or put the secret anew.',
+    'Cannot determine whether app in p1 would remain valid. The secret db is encrypted with the key "a", which is missing from SECRETS_KEYS on this node. Add the key back to SECRETS_KEYS, or set the secret again.',
   ]);
 });
 
-it('a config and a value that are right alone, but not together, are not both stored', async () => {
+it('rejects a config that is invalid with a concurrently rotated secret', async () => {
   const { machine, schemaId, put, refused } = await aProject({ additionalProperties: { minLength: 4 } });
   await put('long enough');
   const { configs, rounds } = services(machine, (round) => (round === 1 ? put('xyz') : undefined));

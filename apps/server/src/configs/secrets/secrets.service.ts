@@ -83,7 +83,7 @@ export class SecretsService {
     await this.consensus.execute(deleteSecret, payload, context);
   }
 
-  /** Every config that refers to it stays valid, or nothing changes. */
+  /** Rejects the value unless every config that references the secret stays valid with it. */
   async #requireFitting({ projectId, name }: SecretName, value: string): Promise<void> {
     const { state } = this.consensus;
     const errors: InputError[] = [];
@@ -105,11 +105,11 @@ export class SecretsService {
       await slices.next();
     }
     if (broken.length === 0) return;
-    const detail = `With this value these configs would break their schemas: ${listNames(broken)}.`;
+    const detail = `This value would make the following configs invalid: ${listNames(broken)}.`;
     reject('content-invalid', { detail, errors: errors.slice(0, mostListed) });
   }
 
-  /** By the names of the secrets, in one walk over the configs. */
+  /** Finds the referencing configs of each secret in one pass over the project. */
   async #usesOf(projectId: string, wanted: readonly SecretEntity[]): Promise<ReadonlyMap<string, Uses>> {
     const uses = new Map<string, Uses>(wanted.map(({ name }) => [name, { usedBy: [], namedBy: [] }]));
     if (uses.size === 0) return uses;
@@ -135,7 +135,7 @@ export class SecretsService {
 function requireName(name: string): void {
   if (secretNamePattern.test(name)) return;
   const message =
-    'must be 1 to 255 of the letters a to z and A to Z, digits, dots, dashes and underscores, and begin with a letter or digit';
+    'must be 1 to 255 ASCII letters, digits, dots, dashes or underscores, and start with a letter or digit';
   reject('validation-failed', { errors: [{ parameter: 'name', message }] });
 }
 
@@ -145,9 +145,9 @@ function requireValue(value: string): void {
     bytes === 0
       ? 'must not be empty'
       : bytes > longestValue
-        ? `has ${bytes} bytes; ${longestValue} are accepted`
+        ? `is ${bytes} bytes long; the maximum is ${longestValue}`
         : /\p{Surrogate}/u.test(value)
-          ? 'must be a text that UTF-8 can hold'
+          ? 'must be valid Unicode, without unpaired surrogates'
           : undefined;
   if (message !== undefined) reject('validation-failed', { errors: [{ pointer: '/value', message }] });
 }

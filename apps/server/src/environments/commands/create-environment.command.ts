@@ -15,7 +15,7 @@ import { projectRole } from '../../roles/roles.permissions';
 import { groupRoles, roles } from '../../roles/roles.table';
 
 export interface CreateEnvironment {
-  /** The project that it belongs to. */
+  /** The base project. */
   readonly projectId: string;
   readonly environmentId: string;
   readonly name: string;
@@ -24,7 +24,7 @@ export interface CreateEnvironment {
   readonly apiKeyHint: string;
 }
 
-/** Creates an empty project with its own API key and copies of its parent's present roles. */
+/** Creates an empty project with its own API key and a copy of the base project's current roles. */
 export const createEnvironment = defineCommand<CreateEnvironment, ProjectRow>({
   type: 'environment.create',
   version: 1,

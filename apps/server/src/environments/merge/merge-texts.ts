@@ -1,22 +1,28 @@
 import { JsonText, jsonText, mergeDocuments, overridesIn, parseStored } from '@config-guardian/values';
 import type { MaybeJson, Override } from '@config-guardian/values';
 
-/** Canonical texts; null where there is none. */
+/** Inputs of a three-way merge as canonical JSON. Null means that the config does not exist on that side. */
 export interface MergeRequest {
   readonly base: string | null;
-  /** Undefined: only list the differences between the other two. */
+  /** If undefined, nothing is merged and only the overrides of `own` relative to `base` are listed. */
   readonly parent?: string | null;
   readonly own: string | null;
-  /** Size limit of each list of overrides without its values. Default: 64 KiB, for callers that do not return them. */
+  /**
+   * The size limit of each override list, excluding values. Defaults to 64 KiB, for callers that do not return the
+   * lists.
+   */
   readonly maxBytes?: number;
 }
 
-/** An override with canonical texts; a missing value has none. */
+/** An override with its values as canonical JSON. A missing value is omitted. */
 export interface OverrideText {
   readonly pointer: string;
   readonly value?: string;
   readonly parentValue?: string;
-  /** Set if this entry covers the whole content in place of that many overrides, which exceed `maxBytes`. */
+  /**
+   * Set to the number of overrides if they exceed `maxBytes` and were collapsed into this one entry for the whole
+   * content.
+   */
   readonly combines?: number;
 }
 
@@ -26,7 +32,7 @@ export interface MergedTexts {
   readonly ended: readonly OverrideText[];
 }
 
-/** The field names and punctuation of one override. */
+/** The size of the field names and punctuation of one override. */
 const frameBytes = 50;
 
 export function mergeTexts({ base, parent, own, maxBytes = 64 * 1024 }: MergeRequest): MergedTexts {
@@ -50,8 +56,9 @@ export function mergeTexts({ base, parent, own, maxBytes = 64 * 1024 }: MergeReq
 }
 
 /**
- * Undefined if the list is too large. Every pointer repeats the names above its value, so the list can be thousands of
- * times as long as the contents. Values are not counted: together they are no longer than the contents.
+ * Returns undefined if the list is too large. Every pointer repeats the names of all its ancestors, so the list can be
+ * thousands of times larger than the contents. Values are not counted, because together they are no larger than the
+ * contents.
  */
 function textsWithin(overrides: readonly Override[], maxBytes: number): readonly OverrideText[] | undefined {
   let bytes = 0;
@@ -70,7 +77,7 @@ const toText = ({ pointer, value, parentValue }: Override): OverrideText => ({
   ...(parentValue !== undefined && { parentValue: jsonText(parentValue) }),
 });
 
-/** An override as it is answered. */
+/** An override as returned by the API. */
 export interface OverrideView {
   readonly pointer: string;
   readonly value?: JsonText;

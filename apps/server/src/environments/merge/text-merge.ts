@@ -6,12 +6,12 @@ import { WorkerPool } from '../../common/threads/worker-pool';
 import type { MergedTexts, MergeRequest } from './merge-texts';
 import { mergeTexts } from './merge-texts';
 
-/** Texts with a smaller total length are merged on the main thread, which takes a few milliseconds at most. */
+/** Inputs up to this combined length are merged on the main thread, which takes a few milliseconds at most. */
 const shortTexts = 16 * 1024;
 const limitMs = 5000;
 const threads = { size: 1, wallLimitMs: 8000, maxWaiting: 32, maxHeapMb: 512 };
 
-/** Merges canonical texts, long ones on another thread so that they do not delay other requests. */
+/** Merges canonical JSON texts. Large ones are merged in a worker thread, so that they do not block other requests. */
 @Injectable()
 export class TextMerge implements OnModuleDestroy {
   readonly #pool = new WorkerPool<MergeRequest, MergedTexts>({
@@ -30,7 +30,7 @@ export class TextMerge implements OnModuleDestroy {
     }
   }
 
-  /** Its thread would keep the process alive. */
+  /** The worker thread would otherwise keep the process alive. */
   async onModuleDestroy(): Promise<void> {
     await this.#pool.close();
   }

@@ -15,12 +15,12 @@ export interface DeleteProject {
   readonly ifMatch: Precondition['ifMatch'];
 }
 
-/** The result when an environment is deleted: the audit record belongs to its parent. */
+/** The result of deleting an environment, whose audit record belongs to the base project. */
 type EnvironmentDeletion = Readonly<{ parentId: string; environment: string }>;
 
 /**
- * What deletes a project until all members know `deletions`. Configs, roles and keys go by cascade; audit records and
- * revisions are history and stay.
+ * Deletes a project immediately. Used until all nodes support restorable deletions. Configs, roles and keys are deleted
+ * by cascade; audit records and revisions are kept.
  */
 export const deleteProjectAtOnce = defineCommand<DeleteProject, EnvironmentDeletion | null>({
   type: 'project.delete',
@@ -32,7 +32,7 @@ export const deleteProjectAtOnce = defineCommand<DeleteProject, EnvironmentDelet
     const environment = environmentOf(state, projectId);
     const names = Array.from(environmentsOf(state, projectId), ({ name }) => name);
     if (names.length > 0) reject('project-has-environments', `Its environments: ${listNames(names)}.`);
-    // This may have been on its way while the cluster version was raised, and an environment was hidden.
+    // This command may have been in flight while the cluster was upgraded and an environment was soft-deleted.
     const [hidden] = state.withDeleted(environments).list('byParent', [projectId]);
     if (hidden) reject('project-has-environments', 'A deleted one can still be brought back.');
     requireUnprotected(state, [projectId]);

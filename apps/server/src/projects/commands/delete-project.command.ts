@@ -17,14 +17,17 @@ import type { DeleteProject } from './delete-project-at-once.command';
 import { deleteProjectAtOnce } from './delete-project-at-once.command';
 
 export interface ProjectDeletion {
-  /** Of an environment, whose audit record belongs to its parent. */
+  /** Set for an environment, whose audit record belongs to the base project. */
   readonly parentId: string | null;
   readonly name: string;
-  /** The names of the environments that went with it. */
+  /** The names of the environments deleted with the project. */
   readonly environments: readonly string[];
 }
 
-/** Released programs know that a project with environments is refused. */
+/**
+ * `refusesEnvironments` preserves the behavior that released clients rely on: a project with environments is not
+ * deleted.
+ */
 export interface DeleteWholeProject extends DeleteProject {
   readonly refusesEnvironments?: boolean;
 }
@@ -32,8 +35,8 @@ export interface DeleteWholeProject extends DeleteProject {
 type Result = ProjectDeletion | Readonly<{ parentId: string; environment: string }> | null;
 
 /**
- * Hides the project and its environments with all that belongs to them, at the same cost for any size. For a day
- * `restoreProject` brings them back as they were; then `removePartOfProject` takes their rows away.
+ * Soft-deletes a project and its environments, at a cost that does not depend on their size. `restoreProject` can
+ * restore them for one day, after which `purgeProjectRows` removes their rows.
  */
 export const deleteProject = defineCommand<DeleteWholeProject, Result>({
   type: 'project.delete',

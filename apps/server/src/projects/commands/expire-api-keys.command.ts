@@ -6,7 +6,10 @@ export interface ExpireApiKeys {
   readonly projectId: string;
 }
 
-/** Deletes the replaced keys of a project whose grace period is over, at the same place in the log on every node. */
+/**
+ * Deletes a project's replaced API keys whose grace period has ended. As a command, this happens at the same log index
+ * on every node.
+ */
 export const expireApiKeys = defineCommand<ExpireApiKeys, { readonly expired: number }>({
   type: 'api-key.expire',
   version: 1,

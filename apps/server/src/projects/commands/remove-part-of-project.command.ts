@@ -8,8 +8,8 @@ export interface DeletedProjectOnly {
 }
 
 /**
- * Deletes some of what belongs to a project that can no longer be brought back. A project has any number of configs, so its
- * rows go in many such commands, each of which takes a few milliseconds on every node.
+ * Deletes one batch of rows of a project that can no longer be restored. A project can have any number of configs, so
+ * it is purged by many such commands, each taking a few milliseconds per node.
  */
 export const removePartOfProject = defineCommand<DeletedProjectOnly, { readonly isMore: boolean }>({
   type: 'project.remove-part',
@@ -23,7 +23,7 @@ export const removePartOfProject = defineCommand<DeletedProjectOnly, { readonly 
   audit: ({ projectId }) => ({ subject: { type: 'project', id: projectId, projectId }, summary: 'remove a part' }),
 });
 
-/** Whether the project is deleted for good. */
+/** Returns whether the project is deleted and its restore window has ended. */
 function isOver(state: WritableState, projectId: string, at: string): boolean {
   const found = findDeleted(state, projects, projectId);
   return found !== undefined && restorableUntil(state, found.deletion) <= at;

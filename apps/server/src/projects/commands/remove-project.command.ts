@@ -10,7 +10,7 @@ interface Removal {
   readonly parentId: string | null;
 }
 
-/** Deletes what is left of a project after `removePartOfProject`. Its environments have to be gone before. */
+/** Deletes the project itself after `purgeProjectRows` has finished. Its environments must be removed first. */
 export const removeProject = defineCommand<DeletedProjectOnly, Removal>({
   type: 'project.remove',
   version: 1,

@@ -13,11 +13,11 @@ import { apiKeys, environments, projects } from '../projects.table';
 
 export interface RestoreProject {
   readonly projectId: string;
-  /** Left out, it gets the one that it had. */
+  /** Defaults to the project's previous name. */
   readonly name?: string;
 }
 
-/** Shows a deleted project again, with the environments that went with it, and all that belongs to them. */
+/** Restores a soft-deleted project with all of its data and the environments that were deleted with it. */
 export const restoreProject = defineCommand<RestoreProject, ProjectRow>({
   type: 'project.restore',
   version: 1,
@@ -57,7 +57,7 @@ function makeRoomInParent(state: WritableState, parentId: string, name: string):
     reject('too-many-environments', `A project has at most ${mostEnvironments} environments.`);
 }
 
-/** Keys whose grace period ended meanwhile do not work again. */
+/** API keys whose grace period ended while the project was deleted must not become valid again. */
 function endOverdueKeys(state: WritableState, projectId: string, at: string): void {
   const keys = state.of(apiKeys);
   for (const { hash, expiresAt } of keys.list('byProject', [projectId]))

@@ -9,7 +9,7 @@ export interface RevokeGroupRole {
   readonly group: string;
 }
 
-/** Also in all environments of the project, and in deleted ones, which may come back. */
+/** Also revokes the role in all environments of the project, including soft-deleted ones. */
 export const revokeGroupRole = defineCommand<RevokeGroupRole, null>({
   type: 'group-role.revoke',
   version: 1,

@@ -6,8 +6,8 @@ import { roles } from '../../roles/roles.table';
 import { environments } from '../projects.table';
 
 /**
- * Replaces the command of the roles feature, which must not know environments: whoever loses the role in a project loses it
- * in all its environments, in the same entry. Also in deleted ones, which may come back.
+ * Extends `revokeRole` to revoke the user's role in all environments of the project, including soft-deleted ones, in
+ * the same log entry. It lives here because the roles feature must not depend on environments.
  */
 export const revokeRoleEverywhere: CommandDefinition<RevokeRole, null> = {
   ...revokeRole,

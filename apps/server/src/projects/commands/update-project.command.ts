@@ -11,7 +11,7 @@ import type { ProjectRow } from '../project.rules';
 import { requireFreeProjectName, requireProject } from '../project.rules';
 import { environments, projects } from '../projects.table';
 
-/** A member that is left out stays as it is. */
+/** Omitted fields are left unchanged. */
 export interface UpdateProject {
   readonly projectId: string;
   readonly name?: string;
@@ -42,7 +42,7 @@ export const updateProject = defineCommand<UpdateProject, ProjectRow>({
   }),
 });
 
-/** The name as the row of the project has it. */
+/** Checks that the name is available and returns the value to store in the project row. */
 function takeName(state: WritableState, projectId: string, name: string, { index }: ApplyContext): string {
   const environment = environmentOf(state, projectId);
   if (!environment) {

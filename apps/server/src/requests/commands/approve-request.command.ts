@@ -16,12 +16,12 @@ import { requestNote, requireSameRequest, resultOf } from '../request.rules';
 
 export interface DecideRequest {
   readonly requestId: string;
-  /** Of what the caller has read. */
+  /** The hash of the version that the caller reviewed. */
   readonly hash: string;
   readonly note: string | null;
 }
 
-/** By anybody who could make the change alone, except for its authors. Not by programs. */
+/** Any user with the roles to make the change can approve it, except its authors. API tokens cannot. */
 export const approveRequest = defineCommand<DecideRequest, RequestResult>({
   type: 'request.approve',
   version: 1,
@@ -37,7 +37,7 @@ export const approveRequest = defineCommand<DecideRequest, RequestResult>({
     const places = placesOf(state, request);
     requireMaker(state, context, places);
     const before = approvalsIn(request);
-    // A double click is one approval.
+    // Approving twice has no further effect.
     if (before.includes(actorId)) return resultOf(state, request);
     const approvals = toText([...before, actorId]);
     const approved = state.of(changeRequests).put({ ...request, approvals, modIndex });

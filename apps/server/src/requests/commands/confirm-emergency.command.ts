@@ -6,7 +6,7 @@ import type { RequestResult } from '../request.rules';
 import { requestNote, resultOf } from '../request.rules';
 import type { WithdrawRequest } from './withdraw-request.command';
 
-/** Somebody else has looked at what was changed without approval. */
+/** Records that another user has reviewed an emergency change, and closes its change request. */
 export const confirmEmergency = defineCommand<Omit<WithdrawRequest, 'hash'>, RequestResult>({
   type: 'request.confirm',
   version: 1,

@@ -5,7 +5,7 @@ import { anyUser } from '../../users/users.permissions';
 import type { RequestResult, WantedRequest } from '../request.rules';
 import { requestNote, requireAuthor, resultOf, writeRequest } from '../request.rules';
 
-/** Another content, time or title. All approvals were for what it was before, so they are gone. */
+/** Replaces the items, schedule or title of a change request, which clears its approvals. */
 export const editRequest = defineCommand<WantedRequest, RequestResult>({
   type: 'request.edit',
   version: 1,

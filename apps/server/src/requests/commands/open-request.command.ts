@@ -6,7 +6,7 @@ import { anyUser } from '../../users/users.permissions';
 import type { RequestResult, WantedRequest } from '../request.rules';
 import { requestNote, resultOf, writeRequest } from '../request.rules';
 
-/** Leaves a changeset that waits. What it would change is in the history; the state has only its hash. */
+/** Opens a change request. Its items go to the history; the in-memory state keeps only their hash. */
 export const openRequest = defineCommand<WantedRequest, RequestResult>({
   type: 'request.open',
   version: 1,
@@ -23,7 +23,10 @@ export const openRequest = defineCommand<WantedRequest, RequestResult>({
     requestNote('open', requestId, result ?? { id: requestId, title, projectId: null }),
 });
 
-/** The next merge of a branch brings all that the one before would have brought. */
+/**
+ * Withdraws the author's earlier change requests from the same source, such as a Git branch, because the new one
+ * includes their changes.
+ */
 function replaceEarlier(state: WritableState, { source, items }: WantedRequest, context: ApplyContext): void {
   if (source === null) return;
   const projectIds = new Set(items.map(({ projectId }) => projectId));

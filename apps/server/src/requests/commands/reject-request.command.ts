@@ -6,7 +6,7 @@ import type { RequestResult } from '../request.rules';
 import { requestNote, requireSameRequest, resultOf } from '../request.rules';
 import type { DecideRequest } from './approve-request.command';
 
-/** Its author can edit and so open it again. */
+/** Rejects a change request. Its author can reopen it by editing it. */
 export const rejectRequest = defineCommand<DecideRequest, RequestResult>({
   type: 'request.reject',
   version: 1,

@@ -12,7 +12,10 @@ export interface SetProtection extends Protection {
   readonly projectId: string;
 }
 
-/** Project administrators protect. Less protection needs a system administrator, since it would be the way around it. */
+/**
+ * Project admins can add or tighten protection. Weakening it requires a system administrator, or a project admin could
+ * bypass it.
+ */
 export const setProtection = defineCommand<SetProtection, ProtectionEntity>({
   type: 'protection.set',
   version: 1,

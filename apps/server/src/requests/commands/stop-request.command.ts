@@ -7,14 +7,14 @@ import { requestNote, requireSameRequest, resultOf } from '../request.rules';
 
 export interface StopRequest {
   readonly requestId: string;
-  /** Of what could not be published: an edit in between is not stopped. */
+  /** The hash of the version that could not be published, so that a concurrent edit is not stopped. */
   readonly hash: string;
-  /** A failed request waits for its author; a withdrawn one is closed. */
+  /** A failed change request stays open for its author to fix. A withdrawn one is closed. */
   readonly as: 'failed' | 'withdrawn';
   readonly problem: string;
 }
 
-/** What the leader could not publish at its time, or what a revoked token has left. */
+/** Stops a change request that could not be published on schedule, or whose API token was revoked. */
 export const stopRequest = defineCommand<StopRequest, RequestResult>({
   type: 'request.stop',
   version: 1,

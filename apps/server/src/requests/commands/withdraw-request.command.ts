@@ -14,12 +14,12 @@ import { requestNote, requireSameRequest, resultOf } from '../request.rules';
 
 export interface WithdrawRequest {
   readonly requestId: string;
-  /** Of what the caller has read; left out, it is withdrawn whatever it says. */
+  /** The hash of the version that the caller saw. If omitted, any version is withdrawn. */
   readonly hash?: string;
   readonly note: string | null;
 }
 
-/** By its author, or by an administrator of its projects: authors leave, and their requests stay. */
+/** Allowed for authors, and for admins of all its projects, because the author may have left. */
 export const withdrawRequest = defineCommand<WithdrawRequest, RequestResult>({
   type: 'request.withdraw',
   version: 1,

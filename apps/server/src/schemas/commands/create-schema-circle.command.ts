@@ -7,13 +7,13 @@ import type { CreateSchema } from './create-schema.command';
 import { createSchema } from './create-schema.command';
 
 export interface CreateSchemaCircle extends MayHaveNote {
-  /** They refer to each other, so they can only be created together. */
+  /** Schemas that reference each other in a cycle and therefore must be created together. */
   readonly schemas: readonly Omit<CreateSchema, 'note' | 'projectId'>[];
-  /** As in `CreateSchema`, of all. */
+  /** The owning project of all the schemas. See `CreateSchema`. */
   readonly projectId?: string;
 }
 
-/** Applies the rules of the command for a single schema to each. */
+/** Applies the rules of `createSchema` to each schema. */
 export const createSchemaCircle = defineCommand<CreateSchemaCircle, { readonly schemas: readonly SchemaVersionRef[] }>({
   type: 'schema.create-circle',
   version: 1,

@@ -21,11 +21,11 @@ export interface CreateSchema extends MayHaveNote {
   readonly content: string;
   readonly draft: string;
   readonly schemaUri: string | null;
-  /** Ids of the schemas that the content itself refers to. */
+  /** The IDs of the schemas that the content references directly. */
   readonly references: readonly string[];
-  /** Every version that the content was checked with, transitively. */
+  /** The versions of all schemas that the content references, transitively. */
   readonly closure: readonly SchemaVersionRef[];
-  /** Not before all members understand `ownedSchemas`. */
+  /** Only sent once all nodes support `ownedSchemas`. */
   readonly projectId?: string;
 }
 

@@ -4,13 +4,13 @@ import { dependentsOf, requireSchema } from '../schema.rules';
 
 export interface HoldSchema {
   readonly schemaId: string;
-  /** The longest duration; 0 ends the hold. */
+  /** The maximum duration of the hold. 0 releases it. */
   readonly forMs: number;
 }
 
 /**
- * Asks all nodes to delay changes of configs that this schema concerns for a moment. This is only a courtesy: a change that
- * comes anyway is applied, and then the configs are checked once more.
+ * Asks all nodes to briefly pause writes to the configs affected by this schema. The hold is advisory: a write that
+ * arrives anyway is applied, and the schema change is then validated again.
  */
 export const holdSchema = defineCommand<HoldSchema, object>({
   type: 'schema.hold',

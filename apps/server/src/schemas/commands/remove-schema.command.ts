@@ -3,7 +3,7 @@ import { defineCommand, theSystem } from '../../consensus/command';
 import { removeForGood, requireOver } from '../../consensus/deletions/deletion.rules';
 import { schemaReferences, schemas } from '../schemas.table';
 
-/** Deletes a schema that can no longer be brought back. Its versions stay in the history. */
+/** Purges a deleted schema whose restore window has ended. Its versions stay in the history. */
 export const removeSchema = defineCommand<{ readonly schemaId: string }, { readonly name: string }>({
   type: 'schema.remove',
   version: 1,

@@ -9,19 +9,19 @@ import { requireRoomForReturn, requireUnchanged, summaryOf, writeReferences } fr
 import { schemaAdmin } from '../schemas.permissions';
 import { schemas } from '../schemas.table';
 
-/** What others refer to may have changed since the schema was deleted, so it is inspected like a new one. */
+/** The schema's references may have changed since it was deleted, so it is validated like a new schema. */
 export interface RestoreSchema {
   readonly schemaId: string;
-  /** Left out, it gets the one that it had. */
+  /** Defaults to the schema's previous name. */
   readonly name?: string;
-  /** The version that was inspected. */
+  /** The version that was validated. */
   readonly version: number;
   readonly schemaUri: string | null;
   readonly references: readonly string[];
   readonly closure: readonly SchemaVersionRef[];
 }
 
-/** Shows a deleted schema again, at the version that it had. */
+/** Restores a soft-deleted schema at its last version. */
 export const restoreSchema = defineCommand<RestoreSchema, SchemaSummary>({
   type: 'schema.restore',
   version: 1,
@@ -31,7 +31,7 @@ export const restoreSchema = defineCommand<RestoreSchema, SchemaSummary>({
   apply(state, { schemaId, name: given, version, schemaUri, references, closure }, context) {
     const missing = 'schema-not-found';
     const { deletion, row } = requireRestorable(state, schemas, schemaId, { at: context.at, missing });
-    // It was brought back, changed and deleted again meanwhile.
+    // The schema was restored, updated and deleted again after validation.
     if (row.version !== version) reject('schema-changed');
     const name = given ?? deletion.name;
     requireRoomForReturn(state, name, schemaUri);

@@ -22,7 +22,7 @@ const options: Options = {
   allErrors: true,
   verbose: true,
   ownProperties: true,
-  // The linker has checked the schema already, and what it writes need not satisfy the meta-schema.
+  // The linker has already validated the schema, and its output does not have to satisfy the meta-schema.
   validateSchema: false,
   meta: false,
   addUsedSchema: false,
@@ -39,7 +39,7 @@ const makers: Record<Draft, () => Ajv> = {
 };
 
 /**
- * Ajv's own comparison calls members named valueOf or toString, also when it checks a schema against its meta-schema.
+ * Replaces Ajv's deep equality, which calls fields named valueOf or toString. Also needed for meta-schema validation.
  */
 export const uniqueItemsKeyword: FuncKeywordDefinition = {
   keyword: 'uniqueItems',
@@ -62,15 +62,16 @@ const ownKeywords: readonly KeywordDefinition[] = [
 ];
 
 /**
- * The lines of generated code that name the values it uses. Ajv itself copies all lines for each new one, which takes most of
- * the time for a schema with thousands of keywords.
+ * A linear-time replacement for Ajv's `scopeRefs`, which generates the declarations of the values used by compiled
+ * code. The original copies all lines for each new one, which dominates compile time for schemas with thousands of
+ * keywords.
  */
 const namesOfValues: Ajv['scope']['scopeRefs'] = (scope, values = {}) => {
   const names = Object.values(values).flatMap((ofPrefix) => [...(ofPrefix ?? [])]);
   return new _Code(names.map((name) => `const ${name} = ${scope}${name.scopePath};`).join(''));
 };
 
-/** Compiles linked resources of one draft; the first is the root. */
+/** Compiles linked resources of a single draft. The first resource is the root. */
 export function compileWithAjv(resources: readonly LinkedResource[]): Validate {
   const root = resources[0];
   if (!root) throw new Error('there is no schema to compile');
@@ -87,7 +88,7 @@ export function compileWithAjv(resources: readonly LinkedResource[]): Validate {
   return (content, maxErrors) => {
     if (validate(content) === true) return { valid: true, errors: [] };
     const errors: ErrorObject[] = validate.errors ?? [];
-    // The next call creates a new list. Keeping this one would keep the content in memory.
+    // Ajv would keep the errors until the next call, and they reference the content.
     validate.errors = null;
     return { valid: false, errors: maxErrors === 0 ? [] : explainAjvErrors(errors, maxErrors) };
   };

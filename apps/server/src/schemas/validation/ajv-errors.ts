@@ -5,13 +5,10 @@ import { distinctErrors } from './distinct-errors';
 import { explain } from './explain-error';
 import type { ValidationError } from './validation.types';
 
-/** Ajv also reports the keyword itself, although the failing part has errors of its own. */
+/** Ajv reports these keywords in addition to the errors of their subschemas, so they are redundant. */
 const holdersOnly: ReadonlySet<string> = new Set(['if', 'propertyNames']);
 
-/**
- * Needs errors with the option `verbose`. Ajv reports each missing member, and so does `explain`, so duplicates are
- * removed.
- */
+/** Requires Ajv's `verbose` option. Both Ajv and `explain` report every missing field, so duplicates are removed. */
 export function explainAjvErrors(errors: readonly ErrorObject[], maxErrors: number): ValidationError[] {
   return distinctErrors(explainAll(errors), maxErrors);
 }
@@ -33,7 +30,10 @@ function explainOne(error: ErrorObject): ValidationError[] {
   });
 }
 
-/** The schema in which `explain` finds the failed keyword: a copy only if ajv's parent schema lacks it. */
+/**
+ * Returns a schema object that contains the failed keyword for `explain`, copying Ajv's parent schema only if it lacks
+ * the keyword.
+ */
 function readableKeywords(parent: JsonObject, error: ErrorObject): JsonObject {
   if (Object.hasOwn(parent, error.keyword)) return parent;
   const copy: Record<string, JsonValue> = { ...parent };

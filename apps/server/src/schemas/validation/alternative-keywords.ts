@@ -2,10 +2,9 @@ import { _ } from 'ajv';
 import type { AnySchema, CodeKeywordDefinition, KeywordCxt } from 'ajv';
 
 /**
- * The keywords for alternatives. Ajv nests the check of each alternative into that of the one before, and the time to
- * compile such code grows with the square of their number. Here they come one after the other.
- *
- * What an alternative has evaluated is left out, because schemas that ask for it are not compiled with Ajv.
+ * Replacements for `anyOf` and `oneOf`. Ajv nests the code for each alternative inside the previous one, so compile
+ * time grows quadratically. These generate sequential code instead.
+ * They do not track evaluated fields or items, because schemas that need that are not compiled with Ajv.
  */
 export const alternativeKeywords: readonly CodeKeywordDefinition[] = [
   {
@@ -51,7 +50,7 @@ export const alternativeKeywords: readonly CodeKeywordDefinition[] = [
   },
 ];
 
-/** Checks the alternatives in their order, each only if `isOpen` still holds, and calls `onMatch` for those that fit. */
+/** Generates code that tries each alternative in order while `condition` holds, and runs `onMatch` for each match. */
 function tryEach(cxt: KeywordCxt, isOpen: ReturnType<typeof _>, onMatch: (place: number) => void): void {
   const { gen, keyword } = cxt;
   const matches = gen.name('_valid');

@@ -1,6 +1,6 @@
 import type { Draft } from './validation.types';
 
-/** Which parts of a keyword's value are schemas. */
+/** Describes which parts of a keyword's value are subschemas. */
 export type KeywordShape = 'value' | 'schema' | 'schemas' | 'schemas-by-name' | 'schema-or-schemas' | 'dependencies';
 
 export interface Dialect {
@@ -8,7 +8,7 @@ export interface Dialect {
   /** The URI in `$schema`, without an empty fragment. */
   readonly uri: string;
   readonly idKeyword: 'id' | '$id';
-  /** Up to draft-07, keywords beside `$ref` are ignored. */
+  /** Up to draft-07, keywords next to `$ref` are ignored. */
   readonly refStandsAlone: boolean;
   readonly definitionsKeyword: 'definitions' | '$defs';
   /** Every keyword that affects validation or contains schemas. Others, such as annotations, are ignored. */
@@ -29,7 +29,7 @@ const common: [string, KeywordShape][] = [
   ['oneOf', 'schemas'],
   ['not', 'schema'],
   ['definitions', 'schemas-by-name'],
-  // Optional since 2019-09, but whoever still uses it expects it to work.
+  // Optional since 2019-09, but schemas that still use it expect it to work.
   ['dependencies', 'dependencies'],
 ];
 const itemsUntil2019: [string, KeywordShape][] = [
@@ -81,7 +81,7 @@ export function dialectOf(draft: Draft): Dialect {
   return dialect;
 }
 
-/** The dialect that a `$schema` names, with or without an empty fragment; undefined for any other. */
+/** Returns the dialect for a `$schema` URI, with or without an empty fragment, or undefined if it is unknown. */
 export function dialectByUri(schemaUri: string): Dialect | undefined {
   const uri = schemaUri.endsWith('#') ? schemaUri.slice(0, -1) : schemaUri;
   return all.find((candidate) => candidate.uri === uri);

@@ -1,8 +1,8 @@
 import type { ValidationError } from './validation.types';
 
 /**
- * The first distinct errors. Errors below a long name all have the same shortened pointer, so their duplicates count
- * towards the limit: otherwise every one of them would be explained, at the cost of that name each.
+ * Returns the first distinct errors. Errors under a long field name share one truncated pointer, so their duplicates
+ * count toward the limit. Otherwise all of them would be formatted, each at a cost proportional to that name.
  */
 export function distinctErrors(errors: Iterable<ValidationError>, maxErrors: number): ValidationError[] {
   const distinct = new Map<string, ValidationError>();

@@ -2,10 +2,10 @@ import { parseStored } from '@config-guardian/values';
 import { SchemaValidator } from './schema-validator';
 
 const draft04 = '"$schema":"http://json-schema.org/draft-04/schema#"';
-/** Makes the analysis choose the conformant engine. */
+/** Forces the use of Hyperjump instead of Ajv. */
 const conformant = '"unevaluatedProperties":false';
 
-describe('numbers without a double', () => {
+describe('numbers that a double cannot represent', () => {
   const validator = new SchemaValidator();
   afterAll(() => validator.close());
 
@@ -54,21 +54,21 @@ describe('numbers without a double', () => {
     ],
     ['"const":0.69999999999999996', '0.7', ' must be 0.69999999999999996, is 0.7'],
     ['"uniqueItems":true', '[9223372036854775807,9223372036854775808]', 'valid'],
-    ['"uniqueItems":true', '[9223372036854775807,9.223372036854775807e18]', ' must have no two equal items'],
+    ['"uniqueItems":true', '[9223372036854775807,9.223372036854775807e18]', ' must not contain duplicate items'],
   ];
 
-  it.each(cases)('{%s} judges %s by its exact value, in both engines', async (keywords, content, verdict) => {
+  it.each(cases)('{%s} validates %s by its exact value in both engines', async (keywords, content, verdict) => {
     await expect(judge(`{${keywords}}`, content)).resolves.toBe(verdict);
     await expect(judge(`{${keywords},${conformant}}`, content)).resolves.toBe(verdict);
   });
 
-  it('knows the exclusive limits of draft-04', async () => {
+  it('supports the exclusive limits of draft-04', async () => {
     const schema = `{${draft04},"maximum":9223372036854775807,"exclusiveMaximum":true}`;
     await expect(judge(schema, '9223372036854775806')).resolves.toBe('valid');
     await expect(judge(schema, '9223372036854775807')).resolves.toContain('must be less than 9223372036854775807');
   });
 
-  it('tells the exact number of a member whose sibling is wrong', async () => {
+  it('reports the exact number alongside other errors', async () => {
     const schema = '{"properties":{"id":{"maximum":9},"name":{"type":"string"}}}';
     await expect(judge(schema, '{"id":18446744073709551616,"name":1.0}')).resolves.toBe(
       '/id must be at most 9, is 18446744073709551616; /name must be string, is integer',

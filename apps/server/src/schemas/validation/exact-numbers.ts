@@ -13,22 +13,22 @@ import {
 import type { Decimal, JsonValue, NumberPlace } from '@config-guardian/values';
 
 /**
- * The engines only know doubles. A number that no double represents exactly, such as 9223372036854775807, is replaced
- * by a stand-in: a double so large or small that no other number of the text has it, and a whole one for a whole
- * number. So `type` is right, and keywords that compare numbers look up the exact value here.
+ * The engines only handle doubles. A number that a double cannot represent exactly, such as 9223372036854775807, is
+ * replaced by a stand-in: a unique double outside the ordinary range, which is an integer if the original is. `type`
+ * then works unchanged, and keywords that compare numbers look up the exact value here.
  */
 
-/** A stand-in, or a limit in a linked schema, in which a number without an exact double is a text. */
+/** A stand-in, or a limit in a linked schema, where inexact numbers are stored as strings. */
 type NumberLike = number | string;
 
 const textsOfStandIns = new Map<number, string>();
 
-/** Each job begins with this. A thread does one after the other, so no other job still needs the stand-ins. */
+/** Called at the start of each job. A thread runs one job at a time, so no other job still needs the stand-ins. */
 export function forgetNumbers(): void {
   textsOfStandIns.clear();
 }
 
-/** Reads a canonical text for an engine. Its stand-ins for inexact numbers are valid until `forgetNumbers`. */
+/** Parses canonical JSON for an engine. The stand-ins are valid until the next `resetStandIns`. */
 export function readForEngine(text: string): JsonValue {
   const inexact: NumberPlace[] = [];
   for (const place of placesOfKept(text)) {
@@ -54,19 +54,19 @@ const isOutOfRange = (value: number): boolean =>
 export const numberText = (value: NumberLike): string =>
   typeof value === 'string' ? value : (textsOfStandIns.get(value) ?? String(value));
 
-/** The form of a limit in a linked schema, which is kept longer than the stand-ins. */
+/** Converts a limit to the form used in a linked schema, which outlives the stand-ins. */
 export const limitOf = (value: number): NumberLike => textsOfStandIns.get(value) ?? value;
 
 const isOrdinary = (value: NumberLike): value is number => typeof value === 'number' && !isOutOfRange(value);
 
 const exactly = (value: NumberLike): Decimal => decimalOf(numberText(value));
 
-/** Equal numbers have equal keys, however they were written. */
+/** Equal numbers have equal keys, regardless of notation. */
 export function numberKey(value: number): string {
   return isOrdinary(value) ? JSON.stringify(value) : decimalText(exactly(value));
 }
 
-/** Returns a comparator for one limit: below zero when the value is less, above when it is more. */
+/** Returns a comparator that is negative if a value is below the limit and positive if it is above. */
 export function comparatorFor(limit: NumberLike): (value: number) => number {
   const exactLimit = exactly(limit);
   return (value) =>

@@ -8,22 +8,22 @@ import type { ValidationError } from './validation.types';
 
 /** A failed keyword, as reported by either engine. */
 export interface Failure {
-  /** The pointer of the value in the content. */
+  /** The JSON Pointer of the value in the content. */
   readonly pointer: string;
   readonly keyword: string;
-  /** The schema object that holds the keyword; undefined for the schema `false`. */
+  /** The schema object that contains the keyword, or undefined for the schema `false`. */
   readonly schema: JsonObject | undefined;
   readonly value: JsonValue;
-  /** Set if the name of this member fails, and not its value. */
+  /** Set if the field's name failed validation, rather than its value. */
   readonly memberName?: string;
 }
 
 const shownLength = 80;
 const shownValues = 20;
 
-/** Returns one error for each correction: every missing or surplus member has its own. */
+/** Converts a failure to readable errors, with a separate error for each missing or unexpected field. */
 export function explain(failure: Failure): ValidationError[] {
-  // Shortened first, because each of the errors repeats the pointer.
+  // Truncate first, because every error repeats the pointer.
   return explainWhole({ ...failure, pointer: failure.pointer.slice(0, longestPart + 1) }).map(shortenError);
 }
 
@@ -34,14 +34,13 @@ function explainWhole(failure: Failure): ValidationError[] {
   const several = schema === undefined ? undefined : explainMembers(failure, schema, limit ?? null);
   if (several) return several;
   const message = describe(keyword, limit ?? null, schema ?? {}, value);
-  if (memberName !== undefined)
-    return [{ pointer, keyword, message: `the member name ${show(memberName)} ${message}` }];
+  if (memberName !== undefined) return [{ pointer, keyword, message: `the field name ${show(memberName)} ${message}` }];
   return [{ pointer, keyword, message, ...wantedBy(keyword, limit) }];
 }
 
 const longestWanted = 200;
 
-/** For pages that say it in words of their own. */
+/** Adds the expected types or pattern as data, so that clients can write their own message. */
 function wantedBy(keyword: string, limit: JsonValue | undefined): Pick<ValidationError, 'types' | 'pattern'> {
   if (keyword === 'type') return { types: isJsonArray(limit) ? strings(limit) : [String(limit)] };
   return keyword === 'pattern' && typeof limit === 'string' && limit.length <= longestWanted ? { pattern: limit } : {};
@@ -53,15 +52,15 @@ function explainMembers(failure: Failure, schema: JsonObject, limit: JsonValue):
   const missing = (names: JsonValue | undefined, because: string): ValidationError[] =>
     strings(names)
       .filter((name) => !Object.hasOwn(value, name))
-      .map((name) => ({ pointer, keyword, message: `must have the member ${show(name)}${because}`, missing: name }));
+      .map((name) => ({ pointer, keyword, message: `must have the field ${show(name)}${because}`, missing: name }));
   if (keyword === 'required') return missing(limit, '');
-  // A failed dependency on a schema is reported by that schema.
+  // A failed schema dependency is reported by that schema.
   if (keyword === 'additionalProperties' && limit === false) {
     const accepted = acceptedMembers(schema);
     return surplusMembers(schema, value).map((name) => ({
       pointer: appendToken(pointer, name),
       keyword,
-      message: `is not an accepted member; accepted ${accepted}`,
+      message: `is not an allowed field; ${accepted}`,
     }));
   }
   if ((keyword === 'dependentRequired' || keyword === 'dependencies') && isJsonObject(limit)) {
@@ -87,11 +86,10 @@ function acceptedMembers(schema: JsonObject): string {
   const patterns = member(schema, 'patternProperties');
   const names = isJsonObject(named) ? Object.keys(named) : [];
   const expressions = isJsonObject(patterns) ? Object.keys(patterns) : [];
-  if (names.length === 0 && expressions.length === 0) return 'are none';
-  const list = names.length > 0 ? `are ${showList(names)}` : '';
-  const matching =
-    expressions.length > 0 ? `${list ? ' and ' : 'are '}names that match ${expressions.join(' or ')}` : '';
-  return list + matching;
+  if (names.length === 0 && expressions.length === 0) return 'no fields are allowed';
+  const list = names.length > 0 ? showList(names) : '';
+  const matching = expressions.length > 0 ? `${list ? ' and ' : ''}names that match ${expressions.join(' or ')}` : '';
+  return `allowed fields: ${list}${matching}`;
 }
 
 type Describe = (limit: JsonValue, schema: JsonObject, value: JsonValue) => string;
@@ -115,24 +113,24 @@ const descriptions: Readonly<Record<string, Describe>> = {
   maxLength: (limit, _schema, value) => `must have at most ${show(limit)} characters, has ${sizeOf(value)}`,
   minItems: (limit, _schema, value) => `must have at least ${show(limit)} items, has ${sizeOf(value)}`,
   maxItems: (limit, _schema, value) => `must have at most ${show(limit)} items, has ${sizeOf(value)}`,
-  minProperties: (limit, _schema, value) => `must have at least ${show(limit)} members, has ${sizeOf(value)}`,
-  maxProperties: (limit, _schema, value) => `must have at most ${show(limit)} members, has ${sizeOf(value)}`,
+  minProperties: (limit, _schema, value) => `must have at least ${show(limit)} fields, has ${sizeOf(value)}`,
+  maxProperties: (limit, _schema, value) => `must have at most ${show(limit)} fields, has ${sizeOf(value)}`,
   pattern: (limit, _schema, value) => `must match the pattern ${String(limit)}, is ${show(value)}`,
   format: (limit, _schema, value) => `must be a valid ${String(limit)}, is ${show(value)}`,
-  uniqueItems: () => 'must have no two equal items',
-  contains: (_limit, schema) => `must have ${containsRange(schema)} that match the schema under contains`,
-  items: () => 'has more items than are accepted',
-  additionalItems: () => 'has more items than are accepted',
-  additionalProperties: () => 'has members that are not accepted',
-  unevaluatedItems: () => 'has an item that no part of the schema accepts',
-  unevaluatedProperties: () => 'has a member that no part of the schema accepts',
-  propertyNames: () => 'is not accepted as a member name',
+  uniqueItems: () => 'must not contain duplicate items',
+  contains: (_limit, schema) => `must have ${containsRange(schema)} that match the "contains" schema`,
+  items: () => 'has more items than are allowed',
+  additionalItems: () => 'has more items than are allowed',
+  additionalProperties: () => 'has fields that are not allowed',
+  unevaluatedItems: () => 'has an item that the schema does not allow',
+  unevaluatedProperties: () => 'has a field that the schema does not allow',
+  propertyNames: () => 'is not allowed as a field name',
   anyOf: (limit) => `must match at least one of ${sizeOf(limit)} alternatives, matches none`,
   oneOf: (limit) => `must match exactly one of ${sizeOf(limit)} alternatives`,
-  not: () => 'must not match the schema under not',
-  if: () => 'must match the schema that applies under its condition',
-  required: (limit) => `must have the members ${showList(strings(limit))}`,
-  'false schema': () => 'is not accepted here: no value is',
+  not: () => 'must not match the "not" schema',
+  if: () => 'must match the "then" or "else" schema that applies',
+  required: (limit) => `must have the fields ${showList(strings(limit))}`,
+  'false schema': () => 'is not allowed here',
 };
 
 function describe(keyword: string, limit: JsonValue, schema: JsonObject, value: JsonValue): string {
@@ -172,14 +170,14 @@ function showList(names: readonly string[]): string {
   return names.length > shownValues ? `${shown}, ...` : shown;
 }
 
-/** Shortens a value for a message. */
+/** Formats a value for a message, truncating it if needed. */
 function show(value: JsonValue): string {
   if (typeof value === 'object' && value !== null)
     return isJsonArray(value) ? `an array of ${value.length} items` : 'an object';
   return shorten(typeof value === 'number' ? numberText(value) : JSON.stringify(value));
 }
 
-/** The limit of a numeric keyword; one without an exact double is a text. */
+/** Formats a numeric limit, which is a string if a double cannot represent it. */
 const showLimit = (limit: JsonValue): string => (typeof limit === 'string' ? shorten(limit) : show(limit));
 
 function shorten(text: string): string {

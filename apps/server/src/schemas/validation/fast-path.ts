@@ -11,7 +11,7 @@ import type { SchemaBundle, Verdict } from './validation.types';
 /** Compiling a schema of this size takes some tens of milliseconds, once per version. */
 const maxSchemaCharacters = 8 * 1024;
 const maxContentCharacters = 64 * 1024;
-/** The number of schemas times values to check in the worst case: some tens of milliseconds. */
+/** The limit on subschemas times values in the worst case. This much work takes some tens of milliseconds. */
 const maxWork = 500_000;
 
 interface Harmless {
@@ -20,14 +20,14 @@ interface Harmless {
 }
 
 /**
- * Validates on the calling thread if that provably ends soon: the schema has no pattern, no expensive format and no
- * cycle, so the cost for one value is finite (`SchemaAnalysis.cost`), and the content is small enough for that cost.
+ * Validates on the calling thread when that is provably fast: the schema has no pattern, expensive format or cycle, so
+ * its cost per value (`SchemaAnalysis.cost`) is finite, and the content is small enough for that cost.
  */
 export class FastPath {
-  /** `false`: not allowed on this thread. */
+  /** `false` marks a schema that must be run in a worker. */
   private readonly known = new LRUCache<string, Harmless | false>({ max: 2000 });
 
-  /** Returns the verdict, or undefined if a worker thread has to find it. */
+  /** Returns the result, or undefined if the validation must run in a worker. */
   validate(key: string | null, bundle: SchemaBundle, content: JsonValue, maxErrors: number): Verdict | undefined {
     if (key === null) return undefined;
     let schema = this.known.get(key);
@@ -49,8 +49,7 @@ function compileIfHarmless({ root, references }: SchemaBundle): Harmless | false
     const linked = linkSchema({ text: root.text, sources: references, isTrusted: true });
     return linked.cost < maxWork && { validate: compileWithAjv(linked.resources), cost: linked.cost };
   } catch (error) {
-    // The worker thread will find the same error and report it. A compiler error must not depend on which way was
-    // taken.
+    // The worker will hit the same error and report it, so that errors do not depend on which path was taken.
     if (error instanceof Rejected || error instanceof MissingSchemas || error instanceof Error) return false;
     throw error;
   }
@@ -60,8 +59,8 @@ const isLong = (content: JsonValue): boolean =>
   content instanceof JsonText && content.text.length > maxContentCharacters;
 
 /**
- * Long pointers are left to a thread too: the engine builds the full pointer of every error, which costs the length of a
- * name times the number of values below it.
+ * Content with long pointers also goes to a worker: the engine builds the full pointer of every error, which costs the
+ * length of a name times the number of values under it.
  */
 function isWithin(content: JsonValue, maxValues: number): boolean {
   let values = 0;

@@ -2,14 +2,14 @@ import { isIdn, isIdnEmail } from '@hyperjump/json-schema-formats';
 import fc from 'fast-check';
 import { formatCheck } from './formats';
 
-/** Parts of names and addresses, right and wrong, from which a run makes thousands of each. */
+/** Valid and invalid fragments from which host names and email addresses are generated. */
 const part = fc.constantFrom(
   ...['a', 'xn--', 'xn--zca', 'xn--X', 'bücher', 'ß', '실례', '〮', '\u302e', 'a·l', 'l·l', '\u200d', 'א', 'é', '-'],
   ...['.', '。', '．', '@', '"', ' ', '[', ']', '127.0.0.1', 'IPv6:::1', 'tag:a@b', '_', '1', '\ud800', ''],
 );
 const text = fc.array(part, { maxLength: 8 }).map((parts) => parts.join(''));
 
-describe('the formats of internationalised names', () => {
+describe('the idn-hostname and idn-email formats', () => {
   const names = formatCheck('idn-hostname')!;
   const emails = formatCheck('idn-email')!;
   let printed: jest.SpyInstance;
@@ -17,7 +17,7 @@ describe('the formats of internationalised names', () => {
   beforeEach(() => (printed = jest.spyOn(console, 'log').mockImplementation(() => undefined)));
   afterEach(() => printed.mockRestore());
 
-  it('answer as the library does', () => {
+  it('agree with the underlying library', () => {
     let accepted = 0;
     fc.assert(
       fc.property(text, text, (local, name) => {
@@ -32,7 +32,7 @@ describe('the formats of internationalised names', () => {
     for (const address of ['a@[127.0.0.1]', 'a@[tag:a@b]', 'dörte@bücher.example']) expect(emails(address)).toBe(true);
   });
 
-  it('do not print what they refuse', () => {
+  it('do not log rejected values', () => {
     for (const wrong of ['〮a', 'xn--X', 'a@〮', 'a@xn--X', '', '@']) {
       expect([wrong, names(wrong), emails(wrong), formatCheck('hostname')!(wrong)]).toEqual([
         wrong,

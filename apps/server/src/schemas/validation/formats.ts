@@ -21,14 +21,14 @@ import {
 import { isIdnHostname } from 'idn-hostname';
 import type { Draft } from './validation.types';
 
-/** Draft-04 and draft-06 do not allow internationalised host names. */
+/** Draft-04 and draft-06 do not allow internationalized host names. */
 const plainHostname = 'hostname (RFC 1123)';
 
 type FormatCheck = (text: string) => boolean;
 
 /**
- * The formats of 2020-12, checked in every draft: older drafts allow further formats, and whoever writes
- * `"format": "uuid"` in draft-07 expects the check. Unknown formats accept everything.
+ * The formats of 2020-12, checked in every draft: older drafts allow additional formats, and a user who writes
+ * `"format": "uuid"` in draft-07 expects it to be checked. Unknown formats accept everything.
  */
 const checks: Readonly<Record<string, FormatCheck>> = {
   'date-time': isDateTime,
@@ -53,7 +53,7 @@ const checks: Readonly<Record<string, FormatCheck>> = {
   regex: isRegex,
 };
 
-/** Formats whose check takes time linear in the text, so that they may run on the thread that serves requests. */
+/** Formats that are checked in linear time and are therefore safe on the main thread. */
 const linear: ReadonlySet<string> = new Set([
   'date-time',
   'date',
@@ -74,7 +74,7 @@ export function formatCheck(name: string): FormatCheck | undefined {
   return Object.hasOwn(checks, name) ? checks[name] : undefined;
 }
 
-/** The name of the check for a format in this draft; undefined if it accepts everything. */
+/** Returns the name of the check for a format in this draft, or undefined if the format is not checked. */
 export function formatIn(draft: Draft, name: string): string | undefined {
   if (name === 'hostname' && (draft === 'draft-04' || draft === 'draft-06')) return plainHostname;
   return formatCheck(name) ? name : undefined;
@@ -84,7 +84,7 @@ export function isLinearFormat(name: string): boolean {
   return linear.has(name);
 }
 
-/** RFC 3339 section 5.6 allows second 60 where it is 23:59:60 in UTC; the library knows that with a date only. */
+/** RFC 3339 section 5.6 allows second 60 at 23:59:60 UTC. The library supports that only in `date-time`. */
 function isLeapSecond(text: string): boolean {
   const parts = /^(\d\d):(\d\d):60(\.\d+)?(?:[zZ]|([+-])(\d\d):(\d\d))$/.exec(text);
   if (!parts || !isTime(text.replace(':60', ':59'))) return false;
@@ -93,20 +93,20 @@ function isLeapSecond(text: string): boolean {
   return (local - offset + 24 * 60) % (24 * 60) === 23 * 60 + 59;
 }
 
-/** A label such as xn--... is valid only if it can be decoded; others are plain host names. */
+/** A label such as xn--... is valid only if it can be decoded. Other labels are plain host names. */
 function hasPunycodeMark(text: string): boolean {
   return /(?:^|\.)..--/.test(text);
 }
 
 /**
- * Checked here, because the library prints why it refuses a name, and contents must not be logged. A dot at the end
- * (any of four characters) means the root, which is no useful host in a config.
+ * Checked here because the library logs the names it rejects, and config contents must not be logged. A trailing dot
+ * (in any of its four forms) denotes the DNS root and is rejected.
  */
 function isInternationalName(text: string): boolean {
   return !/[.\uFF0E\u3002\uFF61]$/.test(text) && answering(isIdnHostname)(text);
 }
 
-/** The library would log here too, so it only gets addresses with a valid host. */
+/** The library would log here too, so it is only given addresses with a valid host. */
 function isInternationalDomain(email: string): boolean {
   return email.endsWith(']') || isInternationalName(email.slice(email.lastIndexOf('@') + 1));
 }

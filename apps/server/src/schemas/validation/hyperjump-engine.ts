@@ -18,9 +18,9 @@ import { addOwnKeywords } from './hyperjump-keywords';
 import type { LinkedResource } from './linked-schema';
 import type { ValidationError } from './validation.types';
 
-// Never fetch anything over http(s) or from files.
+// Never fetch schemas from the network or the file system.
 for (const scheme of ['http', 'https', 'file']) removeUriSchemePlugin(scheme);
-// The linker has checked the schema already, and what it writes need not satisfy the meta-schema.
+// The linker has already validated the schema, and its output does not have to satisfy the meta-schema.
 setShouldValidateSchema(false);
 addOwnKeywords();
 
@@ -30,7 +30,7 @@ interface OutputUnit {
   readonly instanceLocation: string;
 }
 
-/** The registry of the library is global, so schemas are registered only while they are compiled, under unique URIs. */
+/** The library's registry is global, so schemas are registered under unique URIs, and only during compilation. */
 export async function compileWithHyperjump(resources: readonly LinkedResource[]): Promise<Validate> {
   const root = resources[0];
   if (!root) throw new Error('there is no schema to compile');
@@ -45,7 +45,7 @@ export async function compileWithHyperjump(resources: readonly LinkedResource[])
   const schemas = new Map(resources.map((resource) => [resource.uri, resource]));
   return (content, maxErrors) => {
     if (interpret(compiled, Instance.fromJs(content as never)).valid) return { valid: true, errors: [] };
-    // Collecting errors takes as long again.
+    // Collecting the errors doubles the time, so skip it if none are needed.
     if (maxErrors === 0) return { valid: false, errors: [] };
     const output = interpret(compiled, Instance.fromJs(content as never), BASIC);
     const units = output.valid ? [] : (output.errors ?? []);
@@ -77,7 +77,7 @@ function explainUnit(
   if (isName) return explain({ pointer: pointerOf(parent), keyword, schema, value: name, memberName: name });
   if (!unit.keyword.endsWith('/evaluation/validate'))
     return explain({ pointer: pointerOf(tokens), keyword, schema, value: at(content, tokens) });
-  // The schema `false` failed, so the keyword that contains it explains more.
+  // The schema `false` failed. The keyword that contains it gives a better message.
   if (restKeywords.has(keyword) || (keyword === 'items' && schema && Object.hasOwn(schema, 'prefixItems')))
     return explain({ pointer: pointerOf(parent), keyword, schema, value: at(content, parent) });
   const isUnevaluated = keyword === 'unevaluatedProperties' || keyword === 'unevaluatedItems';
@@ -86,8 +86,8 @@ function explainUnit(
 }
 
 /**
- * Keywords for all members or items that no other keyword names. The error of `false` is reported for the whole array
- * or object.
+ * Keywords for the remaining fields or items. If their schema is `false`, the error is reported on the whole object or
+ * array.
  */
 const restKeywords: ReadonlySet<string> = new Set(['additionalProperties', 'additionalItems']);
 
@@ -95,7 +95,7 @@ function at(content: JsonValue, tokens: readonly string[]): JsonValue {
   return valueAt(content, tokens) ?? null;
 }
 
-/** An asterisk before the pointer stands for the name of the member instead of its value. */
+/** A leading asterisk means that the location refers to the field's name rather than its value. */
 function placeOf(location: string): { tokens: string[]; isName: boolean } {
   const pointer = decodeURIComponent(location.slice(location.indexOf('#') + 1));
   const isName = pointer.startsWith('*');

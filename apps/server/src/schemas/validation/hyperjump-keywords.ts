@@ -24,7 +24,7 @@ interface Evaluated extends ValidationContext {
   readonly evaluatedProperties?: Set<string>;
 }
 
-/** Defines a keyword that checks a value and contains no schemas. */
+/** Defines a keyword that checks a value and has no subschemas. */
 function simple(
   name: string,
   make: (limit: JsonValue) => (value: JsonValue) => boolean,
@@ -36,7 +36,7 @@ function simple(
   };
 }
 
-/** Replaces keywords of the library with our own, which follow `keyword-semantics.ts`. */
+/** Replaces some of the library's keywords with the implementations in `keyword-semantics.ts`. */
 export function addOwnKeywords(): void {
   addKeyword(simple('enum', (keys) => oneOfKeys(keys as string[])));
   addKeyword(simple('const', (key) => oneOfKeys([key as string])));

@@ -23,13 +23,13 @@ async function refusal(
     () => undefined,
     (reason: unknown) => reason,
   );
-  if (!(error instanceof Rejected)) throw new Error(`not rejected but ${String(error)}`);
+  if (!(error instanceof Rejected)) throw new Error(`expected a rejection, got ${String(error)}`);
   return { code: error.code, detail: error.detail.detail, errors: error.detail.errors ?? [] };
 }
 
 describe('SchemaValidator.inspect', () => {
   const validator = new SchemaValidator();
-  /** For schemas that take a second, which can be many on a busy machine. */
+  /** For schemas that normally take about a second, and much longer on a busy machine. */
   const patient = new SchemaValidator({ workers: 1, wallLimitMs: 120_000 });
   afterAll(() => Promise.all([validator.close(), patient.close()]));
 
@@ -41,7 +41,7 @@ describe('SchemaValidator.inspect', () => {
     [{ $schema: 'http://json-schema.org/draft-07/schema#' }, 'draft-07'],
     [{ $schema: 'https://json-schema.org/draft/2019-09/schema' }, '2019-09'],
     [{ $schema: 'https://json-schema.org/draft/2020-12/schema#' }, '2020-12'],
-  ])('takes %j for %s', async (schema, draft) => {
+  ])('detects the draft of %j as %s', async (schema, draft) => {
     expect(await validator.inspect(schema, none)).toEqual({
       draft,
       schemaUri: null,
@@ -56,7 +56,7 @@ describe('SchemaValidator.inspect', () => {
     return { $ref: '#/$defs/link0', $defs: { ...Object.fromEntries(links), [`link${length}`]: { type: 'integer' } } };
   };
 
-  it('takes a chain of references of any length, and checks by its end', async () => {
+  it('accepts an arbitrarily long chain of references and validates against its target', async () => {
     const chain = chainOf(25_000, ($ref) => ({ $ref }));
     expect(await patient.inspect(chain, none)).toMatchObject({ draft: '2020-12' });
     expect((await patient.validate(bundle(chain), 1)).valid).toBe(true);
@@ -79,21 +79,21 @@ describe('SchemaValidator.inspect', () => {
     expect((await patient.validate(schema, ['http'])).errors).toMatchObject([{ pointer: '/0', keyword: 'type' }]);
   });
 
-  it('does not cut a value in an error message inside a character', async () => {
+  it('does not split a surrogate pair when truncating a value in an error message', async () => {
     for (const value of ['😀'.repeat(200), `a${'😀'.repeat(200)}`]) {
       const { errors } = await patient.validate(bundle({ const: 1 }), value);
       expect(errors[0]?.message).toMatch(/😀\.{3}$/u);
     }
   });
 
-  it('tells how many schemas may apply to one value, one within the other', async () => {
+  it('limits how many nested schemas can apply to one value', async () => {
     const chain = (length: number) => chainOf(length, ($ref) => ({ minimum: 1, allOf: [{ $ref }] }));
     expect(await patient.inspect(chain(1_400), none)).toMatchObject({ draft: '2020-12' });
     const { detail } = await refusal(patient.inspect(chain(1_600), none));
-    expect(detail).toContain('applies more than 1500 schemas to the same value');
+    expect(detail).toContain('applies more than 1500 nested schemas to the same value');
   });
 
-  it('compiles a thousand alternatives in time, and says which of them fit', async () => {
+  it('compiles a thousand alternatives within the time limit and validates them correctly', async () => {
     const alternatives = Array.from({ length: 1_000 }, (_, n) => ({ enum: [n, n + 0.5, 'all'] }));
     for (const keyword of ['oneOf', 'anyOf']) {
       const schema = { [keyword]: alternatives };
@@ -103,7 +103,7 @@ describe('SchemaValidator.inspect', () => {
     }
   });
 
-  it('refuses an unknown $schema and names the accepted ones', async () => {
+  it('rejects an unknown $schema and lists the supported ones', async () => {
     const { code, errors } = await refusal(validator.inspect({ $schema: 'https://example.com/mine' }, none));
     expect(code).toBe('schema-invalid');
     expect(errors[0]).toMatchObject({ pointer: '/$schema', keyword: '$schema' });
@@ -121,18 +121,18 @@ describe('SchemaValidator.inspect', () => {
     [{ allOf: [{ $ref: 'https://example.com/none' }] }, '/allOf/0/$ref', '$ref'],
     [{ $ref: 'other.json' }, '/$ref', '$ref'],
     [{ $defs: { a: { $id: 'https://x.example/a' }, b: { $id: 'https://x.example/a' } } }, '/$defs/b/$id', '$id'],
-  ])('refuses %j at %s', async (schema, pointer, keyword) => {
+  ])('rejects %j at %s', async (schema, pointer, keyword) => {
     const { code, errors } = await refusal(validator.inspect(schema as JsonValue, none));
     expect(code).toBe('schema-invalid');
     expect(errors).toContainEqual(expect.objectContaining({ pointer, keyword }));
   });
 
-  it('refuses a number, a string, an array or null as a schema', async () => {
+  it('rejects a number, a string, an array or null as a schema', async () => {
     for (const schema of [1, 'object', [], null])
       expect((await refusal(validator.inspect(schema, none))).code).toBe('schema-invalid');
   });
 
-  it('refuses a schema that applies itself to the same value without end', async () => {
+  it('rejects a schema that recurses infinitely on the same value', async () => {
     for (const schema of [
       { $ref: '#' },
       { $defs: { a: { anyOf: [{ $ref: '#/$defs/a' }] } }, $ref: '#/$defs/a' },
@@ -140,11 +140,11 @@ describe('SchemaValidator.inspect', () => {
     ] as JsonValue[]) {
       const { code, errors } = await refusal(validator.inspect(schema, none));
       expect(code).toBe('schema-invalid');
-      expect(errors[0]?.message).toContain('without end');
+      expect(errors[0]?.message).toContain('infinitely');
     }
   });
 
-  it('accepts a schema that refers to itself for the values within', async () => {
+  it('accepts a schema that references itself for nested values', async () => {
     const tree = { $id: 'https://x.example/tree', properties: { children: { items: { $ref: '#' } } } };
     expect(await validator.inspect(tree, none)).toMatchObject({
       schemaUri: 'https://x.example/tree',
@@ -152,7 +152,7 @@ describe('SchemaValidator.inspect', () => {
     });
   });
 
-  it('follows references to stored schemas, absolute and relative, and tells the direct ones from the closure', async () => {
+  it('follows absolute and relative references to stored schemas, and distinguishes direct from transitive ones', async () => {
     const schemas = stored(
       { $id: 'https://x.example/s/port', type: 'integer' } as { $id: string },
       { $id: 'https://x.example/s/address', properties: { port: { $ref: 'port' } } } as { $id: string },
@@ -176,7 +176,7 @@ describe('SchemaValidator.inspect', () => {
     expect(verdict.errors).toEqual([{ pointer: '/0/port', keyword: 'type', message, types: ['integer'] }]);
   });
 
-  it('takes a reference back to the schema under inspection for this version of it', async () => {
+  it('resolves a reference back to the inspected schema to its new version', async () => {
     const old = { $id: 'https://x.example/a', properties: { b: { $ref: 'b' } } };
     const other = { $id: 'https://x.example/b', properties: { a: { $ref: 'a#/$defs/new' } } };
     const next = { ...old, $defs: { new: { type: 'string' } } };
@@ -189,7 +189,7 @@ describe('SchemaValidator.inspect', () => {
     });
   });
 
-  it('lets a schema refer to one of another draft', async () => {
+  it('allows a reference to a schema of another draft', async () => {
     const limit = {
       $schema: 'http://json-schema.org/draft-04/schema#',
       id: 'https://x.example/limit',
@@ -203,7 +203,7 @@ describe('SchemaValidator.inspect', () => {
     expect(errors).toEqual([{ pointer: '/n', keyword: 'maximum', message: 'must be less than 10, is 10' }]);
   });
 
-  it('says why it gives up on references that lead through too many stored schemas', async () => {
+  it('reports a reference chain through too many stored schemas', async () => {
     const chain = stored(
       ...Array.from({ length: 60 }, (_, index) => ({
         $id: `https://x.example/${index}`,

@@ -2,7 +2,10 @@ import { isJsonArray, isJsonObject, member } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { numberKey } from './exact-numbers';
 
-/** Two values are equal in the sense of JSON Schema if and only if their keys are: members are sorted, and 1.0 is 1. */
+/**
+ * Returns a key that is equal for two values exactly when JSON Schema considers them equal: field order is ignored, and
+ * 1.0 equals 1.
+ */
 export function equalityKey(value: JsonValue): string {
   if (isJsonArray(value)) return `[${value.map(equalityKey).join(',')}]`;
   if (isJsonObject(value)) {

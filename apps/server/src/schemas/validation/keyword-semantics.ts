@@ -3,10 +3,11 @@ import { comparatorFor } from './exact-numbers';
 import { equalityKey } from './json-equality';
 
 /*
- * Keywords that a library answers wrongly for some input; both engines get these instead, so that they agree:
- * enum, const and uniqueItems compare with own members only (a member named valueOf or constructor confuses ajv),
- * multipleOf, minimum, maximum and their exclusive forms compute with the decimals as written instead of binary
- * fractions, and a pattern may use escapes that the Unicode mode of regular expressions refuses.
+ * Shared implementations of keywords that one of the libraries gets wrong for some input, so that both engines agree.
+ *
+ * - `enum`, `const` and `uniqueItems` compare own fields only. A field named valueOf or constructor confuses Ajv.
+ * - `multipleOf` and the numeric limits use exact decimals instead of binary floating point.
+ * - `pattern` allows escapes that are invalid in Unicode mode.
  */
 
 /** `enum` and `const` are passed as equality keys, so that no engine looks for `$id` or `$ref` in their values. */
@@ -21,7 +22,9 @@ export function hasUniqueItems(items: readonly JsonValue[]): boolean {
   return seen.size === items.length;
 }
 
-/** The keywords that compare a number with a limit. Up to draft-04, the exclusive ones are flags of the others. */
+/**
+ * The keywords that compare a number with a limit. In draft-04, the exclusive ones are boolean modifiers of the others.
+ */
 export const numberKeywords = {
   minimum: { accepts: (difference: number) => difference >= 0, exclusive: 'exclusiveMinimum' },
   maximum: { accepts: (difference: number) => difference <= 0, exclusive: 'exclusiveMaximum' },
@@ -43,7 +46,7 @@ export function isWithin(
   return isExclusive ? (value) => accepts(compare(value)) && compare(value) !== 0 : (value) => accepts(compare(value));
 }
 
-/** ECMA-262 in Unicode mode, as the specification asks; without it where only that accepts the pattern. */
+/** Compiles in Unicode mode, as the specification requires, and falls back to non-Unicode mode if that fails. */
 export function compilePattern(pattern: string): RegExp {
   try {
     return new RegExp(pattern, 'u');

@@ -8,7 +8,7 @@ import { endOfReferences } from './schema-order';
 import type { KeywordEntry, SchemaNode, SchemaReference, SchemaResource } from './schema-graph';
 import type { Draft } from './validation.types';
 
-/** A schema resource in which an engine has nothing left to resolve. */
+/** A schema resource with all references resolved. */
 export interface LinkedResource {
   readonly uri: string;
   readonly draft: Draft;
@@ -18,10 +18,10 @@ export interface LinkedResource {
 let serial = 0;
 
 /**
- * Writes each resource as a schema of its own under a URI that no other has, in this process or ever: embedded
- * resources become references, references become absolute URIs with a pointer, `$id` and anchors disappear (but for
- * those that dynamic references need), and so does every keyword that decides nothing. So neither engine resolves
- * base URIs, sees `$id` in data, takes a keyword of its own for one of the schema's, or mixes up two versions of a schema.
+ * Rewrites each resource as a standalone schema under a unique URI. Embedded resources become references, and
+ * references become absolute URIs with a pointer. `$id`s, anchors (except those needed by dynamic references) and
+ * keywords that do not affect validation are removed. As a result, the engines never resolve base URIs, see `$id` in
+ * data, apply their own extension keywords, or confuse two versions of a schema.
  */
 export class LinkedSchemaWriter {
   private readonly uris = new Map<SchemaResource, string>();
@@ -66,7 +66,7 @@ export class LinkedSchemaWriter {
   ): void {
     if (typeof schema !== 'object') return;
     if (resource.dialect.refStandsAlone && Object.hasOwn(schema, '$ref')) {
-      // Where `$ref` stands alone, definitions beside it would be ignored.
+      // In drafts that ignore the siblings of `$ref`, the definitions would be ignored too.
       schema['allOf'] = [{ $ref: schema['$ref'] ?? '' }];
       delete schema['$ref'];
     }
@@ -76,8 +76,8 @@ export class LinkedSchemaWriter {
   }
 
   /**
-   * The engines decode `#` and the like in a pointer differently, and what is under `dependencies` may be written
-   * elsewhere; a schema at such a place is referred to as a copy.
+   * The engines decode characters such as `#` in pointers differently, and `dependencies` may be rewritten. A target at
+   * such a path is therefore copied into the definitions and referenced there.
    */
   private pathOf(target: SchemaNode): readonly string[] {
     if (target.path.every((token) => /^[\w .$~/-]*$/.test(token)) && !target.path.includes('dependencies'))
@@ -133,7 +133,7 @@ export class LinkedSchemaWriter {
     if (shape === 'schema' || (shape === 'schema-or-schemas' && !isJsonArray(value))) return written[0];
     if (isJsonArray(value)) return written;
     const byName: Record<string, JsonValue> = {};
-    // Dependencies with only names contain no schema.
+    // Dependencies that only list names contain no schema.
     if (isJsonObject(value))
       for (const [name, item] of Object.entries(value)) if (isJsonArray(item)) setMember(byName, name, item);
     children.forEach(({ name }, index) => setMember(byName, name ?? '', written[index] ?? true));

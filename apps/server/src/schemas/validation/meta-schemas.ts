@@ -9,10 +9,7 @@ import { explainAjvErrors } from './ajv-errors';
 import type { Dialect } from './dialect';
 import type { Draft, ValidationError } from './validation.types';
 
-/*
- * Formats are not asserted here: whether a pattern compiles and a reference resolves is checked by the linker, which
- * can say more about it.
- */
+/* Formats are not asserted here. The linker checks patterns and references, and gives better messages. */
 const options = {
   strict: false,
   allErrors: true,
@@ -32,14 +29,14 @@ const makers: Record<Draft, () => Ajv> = {
 const instances = new Map<Draft, Ajv>();
 const maxErrors = 20;
 
-/** Returns the errors of a schema against the meta-schema of its draft, with pointers into the schema. */
+/** Validates a schema against the meta-schema of its draft. Error pointers refer to the schema. */
 export function metaSchemaErrors(dialect: Dialect, schema: JsonValue): ValidationError[] {
   const validate = instanceOf(dialect.draft).getSchema(dialect.uri);
   if (!validate) throw new Error(`no meta-schema for ${dialect.draft}`);
   return validate(schema) === true ? [] : explainAjvErrors(validate.errors ?? [], maxErrors);
 }
 
-/** The text of a published meta-schema or vocabulary, which a schema may refer to. */
+/** Returns the text of an official meta-schema or vocabulary, which schemas may reference. */
 export function metaSchemaText(uri: string): string | undefined {
   for (const draft of Object.keys(makers) as Draft[]) {
     const { schemas } = instanceOf(draft);
@@ -57,7 +54,7 @@ function instanceOf(draft: Draft): Ajv {
   return made;
 }
 
-/** Replaces keywords before the first meta-schema is compiled. */
+/** Must run before the first meta-schema is compiled. */
 function replaceKeywords(ajv: Ajv): Ajv {
   return ajv.removeKeyword('uniqueItems').addKeyword(uniqueItemsKeyword);
 }

@@ -1,4 +1,4 @@
-/** Escapes of other regular expressions, and how to write them in ECMA-262. */
+/** Escapes from other regex dialects, and their ECMA-262 equivalents. */
 const elsewhere: Readonly<Record<string, string>> = {
   A: '^',
   Z: '$',
@@ -7,16 +7,16 @@ const elsewhere: Readonly<Record<string, string>> = {
   R: '(?:\\r\\n|\\n)',
   a: '\\x07',
   e: '\\x1b',
-  G: 'no such anchor',
-  Q: 'an escape before each character',
-  E: 'an escape before each character',
-  p: '\\p{...} alone: some other escape of the pattern, such as \\_ or \\", is not allowed beside it',
-  P: '\\P{...} alone: some other escape of the pattern, such as \\_ or \\", is not allowed beside it',
+  G: 'no equivalent anchor',
+  Q: 'only per-character escapes',
+  E: 'only per-character escapes',
+  p: '\\p{...}, but not in a pattern with other nonstandard escapes such as \\_ or \\"',
+  P: '\\P{...}, but not in a pattern with other nonstandard escapes such as \\_ or \\"',
 };
 
 /**
- * Explains why a valid pattern does not do what its author meant; undefined if it does. Outside of the Unicode mode `\A` is
- * the letter A, so a pattern from Python or Ruby would refuse what it should accept.
+ * Explains why a valid pattern would not do what its author intended, or returns undefined. Outside Unicode mode, `\A`
+ * matches the letter A, so a pattern copied from Python or Ruby would reject valid input.
  */
 export function misreadEscape(pattern: string): string | undefined {
   try {
@@ -26,7 +26,7 @@ export function misreadEscape(pattern: string): string | undefined {
     for (const [escape, letter = ''] of pattern.matchAll(/\\(?:([A-Za-z])|.)/gs)) {
       if (letter === '' || /[bBdDwWsSnrtvfcxuk]/.test(letter)) continue;
       const instead = elsewhere[letter];
-      return `${escape} would mean the letter ${letter}${instead === undefined ? '' : `; JSON Schema has ${instead}`}`;
+      return `${escape} would match the letter ${letter}${instead === undefined ? '' : `; JSON Schema has ${instead}`}`;
     }
     return undefined;
   }

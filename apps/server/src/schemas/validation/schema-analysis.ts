@@ -10,17 +10,20 @@ export type Engine = 'ajv' | 'hyperjump';
 export interface SchemaAnalysis {
   readonly engine: Engine;
   /**
-   * An upper bound for the number of checks per value at the deepest place. Infinity if the time is unlimited: with a
-   * pattern, a format whose check is not linear, a recursive schema, or the slower engine.
+   * An upper bound on the number of checks for any one value. Infinity if there is no bound: for patterns, non-linear
+   * formats, recursive schemas and the slower engine.
    */
   readonly cost: number;
 }
 
 /**
- * Ajv answers rightly, and fast, for schemas without what is listed here; the conformant engine takes the rest.
- * Unevaluated items and properties need annotations that ajv collects wrongly behind `if`, `$ref` and `contains`,
- * truly dynamic references it resolves to the first target, it leaves out a member named `__proto__`, and a required
- * member with the empty name it does not miss where another schema decides what becomes of that (`if`, `not`, `anyOf`).
+ * Chooses the engine. Ajv is faster, so Hyperjump is used only for mixed drafts and for cases that Ajv gets wrong:
+ *
+ * - `unevaluatedItems` and `unevaluatedProperties`: Ajv collects the wrong annotations behind `if`, `$ref` and
+ * `contains`.
+ * - Dynamic references: Ajv always resolves them to the first target.
+ * - A field named `__proto__`: Ajv skips it.
+ * - A required field with an empty name: Ajv does not report it as missing under `if`, `not` or `anyOf`.
  */
 export function analyse(
   root: SchemaNode,
@@ -55,7 +58,7 @@ const listsLostName = (names: readonly JsonValue[]): boolean => names.includes('
 
 function costOf(root: SchemaNode): number {
   const known = new Map<SchemaNode, number>();
-  // What has no cost yet leads back to where it came from: it is recursive.
+  // A node without a cost yet is an ancestor of the current one, so the schema is recursive.
   const of = (node: SchemaNode): number => known.get(node) ?? Infinity;
   for (const node of fromTheEnds([root], schemasBelow)) {
     let cost = 1;
@@ -82,23 +85,26 @@ function costOfKeyword({ keyword, value, children }: KeywordEntry, of: (node: Sc
   return cost;
 }
 
-/** With a few hundred more, the engine has no memory for its calls at times. */
+/** With a few hundred more, the engine can overflow its call stack. */
 const mostInPlace = 1_500;
 
-/** Why the schemas that apply to the same value never end, or are too many; undefined if they are fine. */
+/**
+ * Finds a schema that applies to the same value infinitely or through too many levels. Returns undefined if there is
+ * none.
+ */
 export function findEndlessSchema(
   nodes: readonly SchemaNode[],
 ): { readonly node: SchemaNode; readonly message: string } | undefined {
   const lengths = new Map<SchemaNode, number>();
   let endless: SchemaNode | undefined;
   for (const node of fromTheEnds(nodes, schemasInPlace, (again) => (endless ??= again))) {
-    if (endless) return { node: endless, message: 'applies itself to the same value again without end' };
+    if (endless) return { node: endless, message: 'recurses infinitely on the same value' };
     let longest = 0;
     for (const next of schemasInPlace(node)) longest = Math.max(longest, lengths.get(next) ?? 0);
     const isAlias = endOfReferences(node) !== node;
     lengths.set(node, isAlias ? longest : longest + 1);
     if (longest >= mostInPlace)
-      return { node, message: `applies more than ${mostInPlace} schemas to the same value, one within the other` };
+      return { node, message: `applies more than ${mostInPlace} nested schemas to the same value` };
   }
   return undefined;
 }

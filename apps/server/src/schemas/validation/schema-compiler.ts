@@ -16,7 +16,7 @@ import type { Draft, SchemaSource, ValidationError } from './validation.types';
 export interface LinkedSchema extends SchemaAnalysis {
   readonly draft: Draft;
   readonly schemaUri: string | null;
-  /** The root first. */
+  /** The root resource comes first. */
   readonly resources: readonly LinkedResource[];
   readonly direct: readonly string[];
   readonly reached: readonly SchemaSource[];
@@ -26,11 +26,11 @@ export interface LinkedSchema extends SchemaAnalysis {
 export interface LinkRequest {
   readonly text: string;
   readonly sources: readonly SchemaSource[];
-  /** Whether the schema was inspected before. */
+  /** Whether the schema has already been inspected. */
   readonly isTrusted: boolean;
 }
 
-/** References to schemas that were not passed along. They may be stored, though. */
+/** Thrown for references to schemas that were not provided. The caller can look them up and try again. */
 export class MissingSchemas extends Error {
   constructor(
     readonly uris: readonly string[],
@@ -40,7 +40,7 @@ export class MissingSchemas extends Error {
   }
 }
 
-/** Throws `MissingSchemas`, or `Rejected` with `schema-invalid` and pointers into the schema. */
+/** Throws `MissingSchemas`, or a `schema-invalid` rejection with pointers into the schema. */
 export function linkSchema({ text, sources, isTrusted }: LinkRequest): LinkedSchema {
   const linker = new SchemaLinker(new Map(sources.map((source) => [source.uri, source])), isTrusted);
   const document = linker.link(readForEngine(text));
@@ -65,7 +65,7 @@ export function linkSchema({ text, sources, isTrusted }: LinkRequest): LinkedSch
   };
 }
 
-/** An error of the engine during compilation is reported as an error of the schema. */
+/** Reports an engine's compile error as an invalid schema. */
 export async function compileOrRefuse(compile: () => Validate | Promise<Validate>): Promise<Validate> {
   try {
     return await compile();

@@ -1,18 +1,18 @@
 import type { JsonObject, JsonValue } from '@config-guardian/values';
 import type { Dialect, KeywordShape } from './dialect';
 
-/** A schema document: the one to inspect, or a stored one. */
+/** A schema document: either the one being inspected or a stored one. */
 export interface SchemaDocument {
-  /** `schemaId@version` of a stored schema, a meta-schema's URI; null for the root. */
+  /** `schemaId@version` for a stored schema, the URI for a meta-schema, or null for the root. */
   readonly name: string | null;
   readonly value: JsonValue;
-  /** Every schema found so far, by its JSON pointer in the document. */
+  /** All schemas found so far, keyed by JSON Pointer within the document. */
   readonly nodes: Map<string, SchemaNode>;
-  /** Its resources by absolute URI without fragment. */
+  /** The document's resources, keyed by absolute URI without fragment. */
   readonly resources: Map<string, SchemaResource>;
 }
 
-/** A schema with a base URI of its own: the root of a document, or a subschema with `$id`. */
+/** A schema with its own base URI: the root of a document, or a subschema with an `$id`. */
 export interface SchemaResource {
   readonly document: SchemaDocument;
   readonly uri: string;
@@ -21,7 +21,7 @@ export interface SchemaResource {
   readonly anchors: Map<string, SchemaNode>;
   readonly dynamicAnchors: Set<string>;
   isRecursiveAnchor: boolean;
-  /** Schemas that are referenced at places where no keyword expects one. They are moved into the definitions. */
+  /** Reference targets at locations where no keyword expects a schema. They are moved into the definitions. */
   readonly hoisted: Map<string, SchemaNode>;
 }
 
@@ -41,7 +41,7 @@ export interface KeywordEntry {
   readonly keyword: string;
   readonly shape: KeywordShape;
   readonly value: JsonValue;
-  /** In the order of the items or names. */
+  /** The subschemas, in the order of the array items or field names. */
   readonly children: readonly { readonly name: string | undefined; readonly node: SchemaNode }[];
 }
 
@@ -50,11 +50,11 @@ export interface SchemaReference {
   readonly keyword: '$ref' | '$dynamicRef' | '$recursiveRef';
   readonly value: string;
   target: SchemaNode | undefined;
-  /** Whether the target depends on the outermost schema in the dynamic scope, because there are several candidates. */
+  /** Whether there are several candidate targets, so that the dynamic scope decides. */
   dynamic: boolean;
 }
 
-/** Keywords whose schemas apply to the same value as the schema that contains them. */
+/** Keywords whose subschemas apply to the same value as the parent schema. */
 export const inPlaceKeywords: ReadonlySet<string> = new Set([
   'allOf',
   'anyOf',
@@ -67,5 +67,5 @@ export const inPlaceKeywords: ReadonlySet<string> = new Set([
   'dependencies',
 ]);
 
-/** Keywords that only contain schemas to refer to. */
+/** Keywords that only hold reusable definitions. */
 export const definitionKeywords: ReadonlySet<string> = new Set(['definitions', '$defs']);

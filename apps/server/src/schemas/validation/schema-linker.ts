@@ -8,14 +8,16 @@ import { anonymousUri, describeBase, resolveUri } from './schema-uri';
 import type { SchemaSource, StoredSchemas, ValidationError } from './validation.types';
 
 /**
- * Resolves the references of a schema, and of the stored schemas that they lead to, by the rules of each draft.
- * Nothing is fetched.
+ * Resolves the references of a schema, and of the stored schemas that it reaches, under the rules of each draft. Remote
+ * schemas are never fetched.
  */
 export class SchemaLinker {
-  /** The stored schemas that references lead to, by URI, and those that the root itself refers to. */
+  /**
+   * All stored schemas reached through references, keyed by URI. `direct` lists those that the root references itself.
+   */
   readonly reached = new Map<string, SchemaSource>();
   readonly direct = new Set<string>();
-  /** URIs without a stored schema. */
+  /** Referenced URIs that match no stored schema. */
   readonly missing = new Set<string>();
   private readonly loaded = new Map<string, SchemaDocument | undefined>();
   private readonly reader: SchemaReader;
@@ -41,7 +43,7 @@ export class SchemaLinker {
 
   link(value: JsonValue): SchemaDocument {
     const document = this.reader.readDocument(value, null, anonymousUri);
-    // References back to the inspected schema mean this version of it, not the stored one.
+    // References back to the inspected schema resolve to this version, not the stored one.
     for (const uri of document.resources.keys())
       if (uri === document.nodes.get('')?.resource.uri) this.loaded.set(uri, document);
     for (let next = this.reader.references.pop(); next; next = this.reader.references.pop()) this.resolve(next);
@@ -68,11 +70,15 @@ export class SchemaLinker {
     }
     const resource =
       from.resource.document.resources.get(uri) ?? this.load(uri, from.resource.document)?.resources.get(uri);
-    if (!resource) return fail('is neither in this schema nor the $id of a stored schema; nothing is fetched');
+    if (!resource)
+      return fail(
+        'matches neither a part of this schema nor the $id of a stored schema; remote schemas are not fetched',
+      );
     if (fragment === '') reference.target = resource.root;
     else if (fragment.startsWith('/')) reference.target = this.follow(resource, tokensOf(fragment) ?? []);
     else reference.target = resource.anchors.get(fragment);
-    if (!reference.target) fail(fragment.startsWith('/') ? 'leads to no schema' : 'names no anchor there');
+    if (!reference.target)
+      fail(fragment.startsWith('/') ? 'does not point to a schema' : 'refers to an unknown anchor');
   }
 
   private load(uri: string, from: SchemaDocument): SchemaDocument | undefined {
@@ -88,7 +94,7 @@ export class SchemaLinker {
     return document;
   }
 
-  /** Follows a JSON pointer through the original document, across embedded resources. */
+  /** Follows a JSON Pointer through the original document, across embedded resources. */
   private follow(resource: SchemaResource, tokens: readonly string[]): SchemaNode | undefined {
     const { document } = resource;
     let nearest = resource.root;
@@ -106,7 +112,9 @@ export class SchemaLinker {
     return this.reader.readHoisted(value, pointer, nearest.resource);
   }
 
-  /** A dynamic reference with only one possible target, or without a dynamic anchor at its target, is a plain one. */
+  /**
+   * A dynamic reference acts as a static one if it has only one possible target, or its target has no dynamic anchor.
+   */
   private markDynamic(): void {
     const holders = (name: string): number =>
       this.resources.filter(({ dynamicAnchors }) => dynamicAnchors.has(name)).length;
@@ -125,7 +133,7 @@ export class SchemaLinker {
   }
 }
 
-/** The absolute `$id` of the document's root, or null. */
+/** Returns the absolute `$id` of the document's root, or null. */
 export function schemaUriOf(document: SchemaDocument): string | null {
   const uri = document.nodes.get('')?.resource.uri;
   return uri === undefined || uri.startsWith(anonymousUri) ? null : uri;

@@ -3,8 +3,8 @@ import type { SchemaNode } from './schema-graph';
 type Next = (node: SchemaNode) => Iterable<SchemaNode>;
 
 /**
- * Yields all schemas that can be reached, each after those that it leads to. Calls `onLoop` for a schema that leads to
- * itself. Keeps a stack of its own, because a chain of references may have any length.
+ * Yields all reachable schemas in depth-first post-order, and calls `onLoop` for a schema that is part of a cycle. Uses
+ * an explicit stack, because a chain of references can be arbitrarily long.
  */
 export function* fromTheEnds(
   roots: Iterable<SchemaNode>,
@@ -33,16 +33,16 @@ export function* fromTheEnds(
 
 const ends = new WeakMap<SchemaNode, SchemaNode>();
 
-/** The schema that a reference means in the end: one that does nothing but refer to another stands for that one. */
+/** Follows a chain of aliases, which are schemas that contain only a `$ref`, to its final target. */
 export function endOfReferences(node: SchemaNode): SchemaNode {
   const way: SchemaNode[] = [];
   let end = node;
-  // A loop of references was refused before.
+  // Reference cycles have already been rejected.
   for (let target = nextOf(end); target; target = nextOf(end)) {
     way.push(end);
     end = target;
   }
-  // Each part of a long chain is walked once.
+  // Path compression, so that each part of a long chain is walked only once.
   for (const passed of way) ends.set(passed, end);
   return end;
 }
@@ -53,7 +53,7 @@ function onlyTargetOf({ keywords, references, dynamicAnchor, resource }: SchemaN
   const [reference] = references;
   const refers = keywords.length === 0 && references.length === 1 && dynamicAnchor === undefined;
   if (!refers || reference?.keyword !== '$ref') return undefined;
-  // Passing through a resource adds its dynamic anchors to the dynamic scope, so the step that leaves it must stay.
+  // Entering a resource adds its dynamic anchors to the dynamic scope, so a reference out of it cannot be skipped.
   const affectsScope = resource.dynamicAnchors.size > 0 || resource.isRecursiveAnchor;
   return affectsScope && reference.target?.resource !== resource ? undefined : reference.target;
 }

@@ -19,18 +19,18 @@ interface Place {
 }
 
 /**
- * Finds every schema, base URI, anchor and reference in a document by the rules of its draft. It looks only where
- * keywords hold schemas: `$id` and `$ref` inside enum, const or an unknown keyword are data.
+ * Finds every schema, base URI, anchor and reference in a document, under the rules of its draft. It descends only into
+ * keywords that hold schemas: an `$id` or `$ref` inside `enum`, `const` or an unknown keyword is data.
  */
 export class SchemaReader {
   readonly errors: ValidationError[] = [];
   readonly documents: SchemaDocument[] = [];
   readonly resources: SchemaResource[] = [];
-  /** The references that are not resolved yet. */
+  /** References that have not been resolved yet. */
   readonly references: SchemaReference[] = [];
 
   constructor(
-    /** Skips the check against the meta-schema, for schemas that were inspected before. */
+    /** Skips meta-schema validation, for schemas that have already been inspected. */
     private readonly isTrusted: boolean,
   ) {}
 
@@ -39,13 +39,13 @@ export class SchemaReader {
     this.documents.push(document);
     const dialect = this.dialectAt(value, document, '', defaultDialect);
     if (!dialect) return document;
-    // A resource is registered under the requested URI and under its own.
+    // The root resource is registered under both the requested URI and its own.
     const root = this.walk(value, { document, resource: undefined, dialect, pointer: '', path: [], baseUri });
     if (root) document.resources.set(baseUri, root.resource);
     return document;
   }
 
-  /** Reads a schema that is referenced at a place where no keyword expects one. */
+  /** Reads a reference target at a location where no keyword expects a schema. */
   readHoisted(value: JsonValue, pointer: string, resource: SchemaResource): SchemaNode | undefined {
     const { document, dialect } = resource;
     if (typeof value !== 'boolean' && !isJsonObject(value)) return undefined;
@@ -82,7 +82,7 @@ export class SchemaReader {
         document,
         `${pointer}/$schema`,
         '$schema',
-        `is not supported; accepted are ${acceptedSchemaUris.join(', ')}`,
+        `is not supported; use one of ${acceptedSchemaUris.join(', ')}`,
       );
       return undefined;
     }
@@ -98,7 +98,7 @@ export class SchemaReader {
     if (typeof value === 'boolean')
       return this.addNode(value, this.resourceOf(place, place.baseUri, place.dialect), place);
     if (!isJsonObject(value)) {
-      this.report(place.document, place.pointer, '$ref', 'is no schema, which is an object or a boolean');
+      this.report(place.document, place.pointer, '$ref', 'must be a schema (an object or a boolean)');
       return undefined;
     }
     const isRoot = place.resource === undefined;
@@ -127,7 +127,7 @@ export class SchemaReader {
     return node;
   }
 
-  /** The base URI after an `$id`, and the anchor that a fragment in it makes (up to draft-07). */
+  /** Returns the base URI that an `$id` sets, and the anchor that its fragment defines (up to draft-07). */
   private identify(id: string, place: Place): { uri: string; anchor: string } {
     if (id === '') return { uri: place.baseUri, anchor: '' };
     try {
@@ -135,7 +135,12 @@ export class SchemaReader {
       return { uri: id.startsWith('#') ? place.baseUri : uri, anchor: fragment };
     } catch {
       const pointer = appendToken(place.pointer, place.dialect.idKeyword);
-      this.report(place.document, pointer, place.dialect.idKeyword, `${JSON.stringify(id)} is no URI reference`);
+      this.report(
+        place.document,
+        pointer,
+        place.dialect.idKeyword,
+        `${JSON.stringify(id)} is not a valid URI reference`,
+      );
       return { uri: place.baseUri, anchor: '' };
     }
   }
@@ -258,7 +263,7 @@ export class SchemaReader {
       compilePattern(pattern);
     } catch (error) {
       const reason = error instanceof Error ? error.message : String(error);
-      this.report(node.resource.document, pointer, keyword, `is no regular expression: ${reason}`);
+      this.report(node.resource.document, pointer, keyword, `is not a valid regular expression: ${reason}`);
       return;
     }
     const misread = node.resource.document.name === null && !this.isTrusted ? misreadEscape(pattern) : undefined;

@@ -1,7 +1,7 @@
 /** The base URI of schemas without an absolute `$id`; `.invalid` never resolves (RFC 2606). */
 export const anonymousUri = 'https://schema.invalid/';
 
-/** Resolves a reference; throws a TypeError if it is invalid. */
+/** Resolves a reference against a base URI. Throws a TypeError if it is invalid. */
 export function resolveUri(reference: string, baseUri: string): { uri: string; fragment: string } {
   return split(new URL(reference, baseUri));
 }

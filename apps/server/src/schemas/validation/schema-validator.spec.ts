@@ -17,7 +17,7 @@ async function refusal(
     () => undefined,
     (reason: unknown) => reason,
   );
-  if (!(error instanceof Rejected)) throw new Error(`not rejected but ${String(error)}`);
+  if (!(error instanceof Rejected)) throw new Error(`expected a rejection, got ${String(error)}`);
   return { code: error.code, detail: error.detail.detail, errors: error.detail.errors ?? [] };
 }
 
@@ -26,9 +26,9 @@ describe('SchemaValidator.validate', () => {
   afterAll(() => validator.close());
 
   it.each([
-    ['the fast engine', {}],
-    ['the conformant engine', { unevaluatedItems: false }],
-  ])('tells places under long names in a few characters, with %s', async (_engine, more) => {
+    ['Ajv', {}],
+    ['Hyperjump', { unevaluatedItems: false }],
+  ])('truncates pointers under long field names with %s', async (_engine, more) => {
     const schema = bundle({ additionalProperties: { items: { type: 'integer' } }, ...more });
     const { errors } = await validator.validate(schema, { ['k'.repeat(200_000)]: new Array(20).fill('x') });
     expect(errors.length).toBeGreaterThan(0);
@@ -59,10 +59,10 @@ describe('SchemaValidator.validate', () => {
   });
 
   it.each<[string, JsonValue]>([
-    ['a harmless schema', {}],
+    ['a fast-path schema', {}],
     ['a schema with a pattern', { propertyNames: { pattern: '^[a-z_]+$' } }],
-    ['a schema for the conformant engine', { unevaluatedProperties: false }],
-  ])('says of many contents of %s what it says of each', async (_what, more) => {
+    ['a schema that needs Hyperjump', { unevaluatedProperties: false }],
+  ])('gives the same results in a batch as individually for %s', async (_what, more) => {
     const properties = { port: { type: 'integer', maximum: 9 }, host: { type: 'string' } };
     const schema = bundle({ type: 'object', required: ['port'], properties, ...(more as object) });
     const texts = ['{"port":1}', '{"port":10}', '{"__proto__":1,"port":"x"}', '[]', '{"A b":1}', '{"port":1,"host":2}'];
@@ -74,7 +74,7 @@ describe('SchemaValidator.validate', () => {
     expect(counted).toEqual([{ valid: false, errors: [] }]);
   });
 
-  it('tells what is wrong, where, and what is accepted', async () => {
+  it('reports the location, the problem and the allowed values', async () => {
     const schema = bundle({
       type: 'object',
       required: ['port', 'host'],
@@ -96,14 +96,14 @@ describe('SchemaValidator.validate', () => {
     });
     expect(errors).toEqual(
       expect.arrayContaining([
-        { pointer: '', keyword: 'required', message: 'must have the member "host"', missing: 'host' },
+        { pointer: '', keyword: 'required', message: 'must have the field "host"', missing: 'host' },
         { pointer: '/port', keyword: 'maximum', message: 'must be at most 65535, is 70000' },
         { pointer: '/mode', keyword: 'enum', message: 'must be one of "on", "off", null; is "maybe"' },
-        { pointer: '/tags', keyword: 'uniqueItems', message: 'must have no two equal items' },
+        { pointer: '/tags', keyword: 'uniqueItems', message: 'must not contain duplicate items' },
         {
           pointer: '/toString',
           keyword: 'additionalProperties',
-          message: 'is not an accepted member; accepted are "port", "mode", "tags"',
+          message: 'is not an allowed field; allowed fields: "port", "mode", "tags"',
         },
       ]),
     );
@@ -111,14 +111,14 @@ describe('SchemaValidator.validate', () => {
   });
 
   it.each(['toString', 'constructor', 'hasOwnProperty', 'valueOf', '__proto__', ''])(
-    'treats a member named %j as any other',
+    'treats a field named %j like any other',
     async (name) => {
       const object = (value: string) => parseJson(`{"${name}":${value}}`, { maxDepth: 10 });
       const needs = bundle(
         JSON.parse(`{"required":["${name}"],"properties":{"${name}":{"type":"string"}}}`) as JsonValue,
       );
       expect((await validator.validate(needs, {})).errors).toEqual([
-        { pointer: '', keyword: 'required', message: `must have the member "${name}"`, missing: name },
+        { pointer: '', keyword: 'required', message: `must have the field "${name}"`, missing: name },
       ]);
       expect((await validator.validate(needs, object('1'))).errors).toEqual([
         { pointer: `/${name}`, keyword: 'type', message: 'must be string, is integer', types: ['string'] },
@@ -150,7 +150,7 @@ describe('SchemaValidator.validate', () => {
     },
   );
 
-  it('ignores keywords that only a library knows', async () => {
+  it('ignores library-specific keywords', async () => {
     const schema = bundle({
       type: 'string',
       nullable: true,
@@ -162,7 +162,7 @@ describe('SchemaValidator.validate', () => {
     expect((await validator.validate(schema, 'x')).valid).toBe(true);
   });
 
-  it('multiplies as decimals', async () => {
+  it('checks multipleOf with decimal arithmetic', async () => {
     for (const [multipleOf, value, valid] of [
       [0.01, 19.99, true],
       [0.1, 0.3, true],
@@ -175,7 +175,7 @@ describe('SchemaValidator.validate', () => {
     }
   });
 
-  it('finds a target where no keyword holds schemas, and under names that need escaping', async () => {
+  it('resolves references to unusual locations and to names that need escaping', async () => {
     const schema = bundle({
       properties: { a: { $ref: '#/components/schemas/x~1y%23z' }, b: { $ref: '#/$defs/a%25b%22c' } },
       components: { schemas: { 'x/y#z': { type: 'integer' } } },
@@ -188,7 +188,7 @@ describe('SchemaValidator.validate', () => {
     ]);
   });
 
-  it('keeps two versions of a schema with one $id apart', async () => {
+  it('does not confuse two versions of a schema with the same $id', async () => {
     const version = (type: string) =>
       bundle({ $id: 'https://x.example/same', unevaluatedProperties: false, properties: { a: { type } } });
     const [one, two] = [version('string'), version('integer')];
@@ -197,7 +197,7 @@ describe('SchemaValidator.validate', () => {
     expect((await validator.validate(one, { a: 'x' })).valid).toBe(true);
   });
 
-  it('gives at most the configured number of errors', async () => {
+  it('returns at most the configured number of errors', async () => {
     const few = new SchemaValidator({ maxErrors: 3 });
     const content = Array.from({ length: 50 }, () => 'x');
     for (const schema of [
@@ -209,13 +209,13 @@ describe('SchemaValidator.validate', () => {
     await few.close();
   });
 
-  it('checks a bundle without a key each time', async () => {
+  it('validates a bundle that has no cache key', async () => {
     const schema = { root: { key: null, text: '{"type":"string"}' }, references: [] };
     expect((await validator.validate(schema, 1)).valid).toBe(false);
     expect((await validator.validate(schema, 'x')).valid).toBe(true);
   });
 
-  it('refuses a bundle that does not hold what it refers to', async () => {
+  it('rejects a bundle that lacks a referenced schema', async () => {
     const broken = bundle({ $ref: 'https://x.example/gone' });
     expect(await refusal(validator.validate(broken, 1))).toMatchObject({
       code: 'schema-invalid',
@@ -224,16 +224,16 @@ describe('SchemaValidator.validate', () => {
   });
 });
 
-describe('what is told of a schema that is refused', () => {
+describe('the errors of an invalid schema', () => {
   const validator = new SchemaValidator();
   afterAll(() => validator.close());
 
   it.each<[string, JsonValue]>([
-    ['references that lead nowhere', { allOf: Array.from({ length: 3000 }, (_, n) => ({ $ref: `x${n}` })) }],
+    ['many unresolvable references', { allOf: Array.from({ length: 3000 }, (_, n) => ({ $ref: `x${n}` })) }],
     ['a long reference', { $ref: 'x'.repeat(100_000) }],
     ['a long type', { type: 'x'.repeat(100_000) }],
     ['a long pattern', { pattern: '('.repeat(100_000) }],
-  ])('is little: %s', async (_what, schema) => {
+  ])('are limited in size for %s', async (_what, schema) => {
     const { errors } = await refusal(validator.inspect(schema, new Map()));
     expect(errors.length).toBeLessThanOrEqual(101);
     expect(JSON.stringify(errors).length).toBeLessThan(100_000);

@@ -15,15 +15,15 @@ import type {
 import type { SchemaBundle, SchemaInspection, SchemaSource, StoredSchemas, Verdict } from './validation.types';
 
 export interface ValidatorOptions {
-  /** The number of threads for schemas and contents that could take long. */
+  /** The number of worker threads for potentially slow schemas and contents. */
   readonly workers: number;
   /**
-   * The CPU time for compiling a schema, and for checking one content. Time in which the machine works for others does not
+   * The CPU time limits for compiling a schema and for validating one content. Time spent waiting for the CPU does not
    * count.
    */
   readonly compileLimitMs: number;
   readonly checkLimitMs: number;
-  /** The longest total time, however busy the machine is. */
+  /** The wall-clock limit, regardless of machine load. */
   readonly wallLimitMs: number;
   readonly maxErrors: number;
   readonly maxWaiting: number;
@@ -39,14 +39,15 @@ const defaults: ValidatorOptions = {
   maxWaiting: 1000,
   maxHeapMb: 256,
 };
-/** How long a thread works on a list of contents before other jobs get a turn. */
+/** How long a worker spends on a batch before other jobs get a turn. */
 const batchMs = 50;
 /** The longest supported chain of references between stored schemas. */
 const maxRounds = 50;
 
 /**
- * Checks schemas and contents of all five drafts. Schemas are untrusted: whatever could take long runs on a thread
- * that is ended when it has computed for too long, while small contents of harmless schemas are checked at once on the main thread.
+ * Validates schemas and contents of all five drafts. Schemas are untrusted, so anything potentially slow runs in a
+ * worker thread that is terminated if it exceeds its time limit. Small contents of cheap schemas are validated directly
+ * on the main thread.
  */
 export class SchemaValidator {
   private readonly options: ValidatorOptions;
@@ -61,14 +62,14 @@ export class SchemaValidator {
   }
 
   /**
-   * Inspects a schema and its references. Throws `Rejected`: `schema-invalid` with pointers into the schema if it breaks
-   * its meta-schema, refers to something that is not stored, or cannot be compiled within the limits; `overloaded` if the
-   * machine is too busy to find that out.
+   * Inspects a schema and its references. Rejects with `schema-invalid`, and pointers into the schema, if it violates
+   * its meta-schema, references an unknown schema, or cannot be compiled within the limits. Rejects with `overloaded`
+   * if the machine is too busy to tell.
    */
   async inspect(schema: JsonValue, stored: StoredSchemas): Promise<SchemaInspection> {
     const text = canonicalText(schema);
     const sources = new Map<string, SchemaSource>();
-    // The thread has no access to stored schemas, so it reports the missing ones and gets them in the next round.
+    // The worker cannot access stored schemas, so it reports the missing ones and receives them in the next round.
     for (let round = 0; round < maxRounds; round++) {
       const reply = await this.inspectOnce({ kind: 'inspect', text, sources: [...sources.values()] });
       if (reply.kind === 'inspected') {
@@ -81,13 +82,15 @@ export class SchemaValidator {
       if (found.length === 0) reject('schema-invalid', reply.detail);
       for (const source of found) sources.set(source.uri, source);
     }
-    reject('schema-invalid', `The schema leads through more than ${maxRounds} stored schemas in a row.`);
+    reject('schema-invalid', `The schema references a chain of more than ${maxRounds} stored schemas.`);
   }
 
   /**
-   * Checks a content against a schema. Throws `Rejected`: `validation-cut-off` when it takes too long or nests too
-   * deeply, `overloaded` when too many are waiting or the machine is busy with others, `schema-invalid` when the bundle cannot be compiled (a schema that
-   * was not inspected, or one whose references have changed since).
+   * Validates content against a schema. Rejects with:
+   *
+   * - `validation-cut-off` if it takes too long or the content is nested too deeply
+   * - `overloaded` if the queue is full or the machine is too busy
+   * - `schema-invalid` if the bundle does not compile, because it was never inspected or its references have changed
    */
   async validate(bundle: SchemaBundle, content: JsonValue, maxErrors = this.options.maxErrors): Promise<Verdict> {
     const key = keyOf(bundle);
@@ -99,9 +102,9 @@ export class SchemaValidator {
   }
 
   /**
-   * Checks the first of these contents (canonical texts), at least one and as many as there is time for: what is left is
-   * for the next call. One question to a thread serves them all, and the main thread does not even parse them. Throws
-   * what `validate` does, when one of them is a reason to.
+   * Validates as many leading contents (canonical JSON) as fit in the time budget, but at least one. The caller passes
+   * the rest again. The batch takes one worker round trip and is not parsed on the main thread. Rejects in the same
+   * cases as `validate`.
    */
   async validateMany(
     bundle: SchemaBundle,
@@ -114,7 +117,7 @@ export class SchemaValidator {
     return reply.kind === 'verdicts' ? reply.verdicts : refuse(reply);
   }
 
-  /** Ends the threads, and rejects waiting jobs with `not-ready`. */
+  /** Terminates the workers and rejects queued jobs with `not-ready`. */
   async close(): Promise<void> {
     await this.pool.close();
   }
@@ -125,12 +128,15 @@ export class SchemaValidator {
       if (reply.kind !== 'stack-exhausted') return reply;
     } catch (error) {
       if (!(error instanceof JobCutOff)) throw refusalOfPool(error);
-      return { kind: 'schema-refused', detail: { detail: `Compiling the schema was cut off: ${error.reason}.` } };
+      return { kind: 'schema-refused', detail: { detail: `Schema compilation was aborted: ${error.reason}.` } };
     }
-    return { kind: 'schema-refused', detail: { detail: 'The schema nests or refers too deeply to be compiled.' } };
+    return {
+      kind: 'schema-refused',
+      detail: { detail: 'The schema or its references are nested too deeply to compile.' },
+    };
   }
 
-  /** Sends the schema only if the thread has not compiled it yet. */
+  /** Sends the schema only if the worker has not compiled it yet. */
   private async ask(request: ValidateRequest | ValidateManyRequest, bundle: SchemaBundle): Promise<ValidationReply> {
     const reply = await this.askOnce(request.key === null ? { ...request, bundle } : request);
     return reply.kind === 'bundle-needed' ? this.askOnce({ ...request, bundle }) : reply;
@@ -138,13 +144,12 @@ export class SchemaValidator {
 
   private async askOnce(request: ValidateRequest | ValidateManyRequest): Promise<ValidationReply> {
     const { compileLimitMs, checkLimitMs } = this.options;
-    // The last content of a list may begin just before the budget ends, and still has the full time of a single one.
+    // The last content of a batch may start just before the budget ends, and still gets the full time limit.
     const limitMs = request.kind === 'validate' ? checkLimitMs : request.budgetMs + checkLimitMs;
     try {
       return await this.pool.run(request, request.bundle ? [compileLimitMs, limitMs] : [limitMs], request.key);
     } catch (error) {
-      if (error instanceof JobCutOff)
-        reject('validation-cut-off', `Checking the content was cut off: ${error.reason}.`);
+      if (error instanceof JobCutOff) reject('validation-cut-off', `Validation was aborted: ${error.reason}.`);
       throw refusalOfPool(error);
     }
   }
@@ -152,7 +157,8 @@ export class SchemaValidator {
 
 function refuse(reply: ValidationReply): never {
   if (reply.kind === 'schema-refused') reject('schema-invalid', reply.detail);
-  if (reply.kind === 'stack-exhausted') reject('validation-cut-off', 'The content nests too deeply for this schema.');
+  if (reply.kind === 'stack-exhausted')
+    reject('validation-cut-off', 'The content is nested too deeply for this schema.');
   if (reply.kind === 'schemas-missing') reject('schema-invalid', reply.detail);
   throw new Error(`unexpected ${reply.kind}`);
 }

@@ -2,7 +2,7 @@ import type { JsonValue } from '@config-guardian/values';
 import { Rejected } from '../../common/problems/rejected';
 import { SchemaValidator } from './schema-validator';
 
-describe('what a schema says in vain', () => {
+describe('schema warnings', () => {
   const validator = new SchemaValidator();
   afterAll(() => validator.close());
 
@@ -12,16 +12,16 @@ describe('what a schema says in vain', () => {
 
   it.each<[string, JsonValue, string[]]>([
     [
-      'keywords beside $ref, which draft-07 ignores',
+      'keywords next to $ref in draft-07, which ignores them',
       {
         $schema: draft07,
         definitions: { port: { type: 'integer' } },
         properties: { port: { $ref: '#/definitions/port', maximum: 9, description: 'of the service' } },
       },
-      ['/properties/port/maximum is ignored: beside $ref draft-07 applies nothing. Put the reference into allOf'],
+      ['/properties/port/maximum is ignored: draft-07 ignores keywords next to $ref. Wrap the reference in allOf'],
     ],
     [
-      'the same in 2020-12, where they count',
+      'keywords next to $ref in 2020-12, which applies them',
       { $defs: { port: { type: 'integer' } }, properties: { port: { $ref: '#/$defs/port', maximum: 9 } } },
       [],
     ],
@@ -32,40 +32,40 @@ describe('what a schema says in vain', () => {
       ['minLenght', 'minLength'],
       ['additionalproperties', 'additionalProperties'],
     ].map(([typed = '', meant]): [string, JsonValue, string[]] => [
-      `what was meant by ${typed}`,
+      `the misspelled keyword ${typed}`,
       { [typed]: 1 },
-      [`/${typed} is ignored: JSON Schema does not know it. Did you mean ${meant}?`],
+      [`/${typed} is ignored: unknown keyword. Did you mean ${meant}?`],
     ]),
-    ['a keyword like no other', { colour: 1 }, ['/colour is ignored: JSON Schema does not know it']],
+    ['an unknown keyword', { colour: 1 }, ['/colour is ignored: unknown keyword']],
     [
       'a keyword of a later draft',
       { $schema: draft07, dependentRequired: { a: ['b'] } },
-      ['/dependentRequired is ignored: draft-07 does not know it, but 2019-09, 2020-12'],
+      ['/dependentRequired is ignored: not supported in draft-07, only in 2019-09, 2020-12'],
     ],
     [
-      'a format that nobody checks',
+      'an unknown format',
       { items: { format: 'credit-card' } },
-      ['/items/format is not checked: the format "credit-card" is not known here'],
+      ['/items/format is not checked: unknown format "credit-card"'],
     ],
     [
-      'nothing of what describes, of what editors add, and of data',
+      'annotations, editor extensions and data',
       { title: 'a', markdownDescription: 'b', 'x-order': 1, const: { requred: 1 }, examples: [{ requred: 1 }] },
       [],
     ],
-  ])('tells %s', async (_what, schema, warnings) => {
+  ])('handles %s', async (_what, schema, warnings) => {
     await expect(warningsOf(schema)).resolves.toEqual(warnings);
   });
 
-  it('tells the first 20', async () => {
+  it('reports at most 20 warnings', async () => {
     const schema = Object.fromEntries(Array.from({ length: 30 }, (_, n) => [`unknown${n}`, n]));
     await expect(warningsOf(schema)).resolves.toHaveLength(20);
   });
 
   it.each([
-    ['\\Aabc\\Z', '\\A would mean the letter A; JSON Schema has ^'],
-    ['[\\w]+\\z', '\\z would mean the letter z; JSON Schema has $'],
-    ['\\_\\p{L}+', '\\p would mean the letter p'],
-  ])('refuses the pattern %s, which would not mean what it says', async (pattern, message) => {
+    ['\\Aabc\\Z', '\\A would match the letter A; JSON Schema has ^'],
+    ['[\\w]+\\z', '\\z would match the letter z; JSON Schema has $'],
+    ['\\_\\p{L}+', '\\p would match the letter p'],
+  ])('rejects the pattern %s, which uses an escape from another regex dialect', async (pattern, message) => {
     for (const schema of [{ pattern }, { patternProperties: { [pattern]: true } }] as JsonValue[]) {
       const refused = await validator.inspect(schema, new Map()).catch((error: unknown) => error);
       expect(refused).toBeInstanceOf(Rejected);

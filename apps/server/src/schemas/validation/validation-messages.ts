@@ -1,7 +1,7 @@
 import type { RejectionDetail } from '../../common/problems/rejected';
 import type { Draft, SchemaBundle, SchemaSource, ValidationError, Verdict } from './validation.types';
 
-/** Requests to a worker. JSON is sent as text: that is cheaper to copy, and keeps a member named `__proto__`. */
+/** Requests to a worker. JSON is sent as text, which is cheaper to copy and preserves a field named `__proto__`. */
 export type ValidationRequest = InspectRequest | ValidateRequest | ValidateManyRequest;
 
 export interface InspectRequest {
@@ -11,9 +11,9 @@ export interface InspectRequest {
 }
 
 interface WithSchema {
-  /** The cache key of the compiled schema; null for no caching. */
+  /** The cache key of the compiled schema, or null to skip caching. */
   readonly key: string | null;
-  /** Undefined at first if there is a key, because the worker may have the compiled schema. */
+  /** Omitted on the first attempt if there is a key, because the worker may have the schema cached. */
   readonly bundle: SchemaBundle | undefined;
   readonly maxErrors: number;
 }
@@ -26,7 +26,7 @@ export interface ValidateRequest extends WithSchema {
 export interface ValidateManyRequest extends WithSchema {
   readonly kind: 'validate-many';
   readonly contents: readonly string[];
-  /** After this time, the worker returns the verdicts that it has. */
+  /** After this time, the worker returns the results that it has so far. */
   readonly budgetMs: number;
 }
 
@@ -43,7 +43,7 @@ export type ValidationReply =
   | { readonly kind: 'schema-refused'; readonly detail: RejectionDetail }
   | { readonly kind: 'bundle-needed' }
   | { readonly kind: 'verdict'; readonly verdict: Verdict }
-  /** Of the first contents, at least one. */
+  /** The results for the leading contents, at least one. */
   | { readonly kind: 'verdicts'; readonly verdicts: readonly Verdict[] }
-  /** The content nests deeper than the stack allows for this schema. */
+  /** The content is nested too deeply for the call stack with this schema. */
   | { readonly kind: 'stack-exhausted' };

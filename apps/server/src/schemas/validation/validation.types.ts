@@ -1,56 +1,56 @@
-/** The drafts of JSON Schema that are accepted, as the API names them. */
+/** The supported JSON Schema drafts, as named in the API. */
 export const drafts = ['draft-04', 'draft-06', 'draft-07', '2019-09', '2020-12'] as const;
 export type Draft = (typeof drafts)[number];
 
 /** One version of a stored schema. */
 export interface SchemaSource {
-  /** `schemaId@version`: a key always stands for the same text, so compiled schemas are cached by it. */
+  /** `schemaId@version`. A key always identifies the same text, so it is used to cache compiled schemas. */
   readonly key: string;
   /** The absolute `$id` of its root, from `inspect`. */
   readonly uri: string;
-  /** The canonical text of the schema. */
+  /** The schema as canonical JSON. */
   readonly text: string;
 }
 
-/** A schema with everything it refers to, transitively: the root's `closure` from `inspect`. */
+/** A schema with everything that it references, transitively. See `SchemaInspection.closure`. */
 export interface SchemaBundle {
   /** Without a key (for a schema that is not stored yet), the compiled schema is not cached. */
   readonly root: { readonly key: string | null; readonly text: string };
   readonly references: readonly SchemaSource[];
 }
 
-/** Looks up stored schemas by the absolute `$id` of their root, without fragment. A `Map` is one. */
+/** Looks up stored schemas by their absolute root `$id`, without fragment. A `Map` satisfies this interface. */
 export interface StoredSchemas {
   get(schemaUri: string): SchemaSource | undefined;
 }
 
 export interface SchemaInspection {
   readonly draft: Draft;
-  /** The absolute `$id` of the root, without fragment; null when it has none. */
+  /** The absolute `$id` of the root, without fragment, or null if there is none. */
   readonly schemaUri: string | null;
-  /** `$id`s of the stored schemas that this schema itself refers to, sorted. */
+  /** The sorted `$id`s of the stored schemas that this schema references directly. */
   readonly references: readonly string[];
-  /** All schemas that it refers to, directly or indirectly, each once. */
+  /** All schemas that it references, directly or indirectly, without duplicates. */
   readonly closure: readonly SchemaSource[];
-  /** Keywords without an effect, although the author may expect one. */
+  /** Keywords that have no effect, although the author may expect one. */
   readonly warnings: readonly ValidationError[];
 }
 
 export interface ValidationError {
-  /** JSON pointer into the content (or, for a schema, into the schema); `''` is the whole. */
+  /** A JSON Pointer into the content, or into the schema for a schema error. `''` is the root. */
   readonly pointer: string;
   readonly keyword: string;
   readonly message: string;
-  /** The name of the member that has to be added. */
+  /** The name of the missing field. */
   readonly missing?: string;
-  /** The types that the schema accepts here, if the value has another one. */
+  /** The expected types, for a type error. */
   readonly types?: readonly string[];
-  /** The pattern of the schema that the value does not match, unless it is long. */
+  /** The expected pattern, for a pattern error. Omitted if it is long. */
   readonly pattern?: string;
 }
 
 export interface Verdict {
   readonly valid: boolean;
-  /** At most `maxErrors`; empty when valid. */
+  /** At most `maxErrors`. Empty if the content is valid. */
   readonly errors: readonly ValidationError[];
 }

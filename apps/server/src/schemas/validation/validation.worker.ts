@@ -17,10 +17,15 @@ import type {
 } from './validation-messages';
 import type { Verdict } from './validation.types';
 
-/** Untrusted schemas are compiled and run here, one at a time; the pool ends the thread when one takes too long. */
+/**
+ * Untrusted schemas are compiled and run in this worker, one job at a time. The pool terminates it if a job takes too
+ * long.
+ */
 const compiled = new LRUCache<string, Validate>({ max: 500 });
 
-/** Limits for one reply. The caller asks again after adding the schemas it has, and no stored `$id` is this long. */
+/**
+ * Limits for one reply. The caller asks again after adding the schemas that it has, and no stored `$id` is this long.
+ */
 const maxMissingUris = 1_000;
 const maxUriLength = 2_000;
 
@@ -73,7 +78,7 @@ async function validateMany(request: ValidateManyRequest, nextPhase: () => void)
     try {
       verdicts.push(run(readForEngine(content), maxErrors));
     } catch (error) {
-      // The next request begins with this content, and then the error is about it alone.
+      // Stop here. The next request starts with this content, so the error will be attributed to it.
       if (verdicts.length > 0 && error instanceof RangeError) break;
       throw error;
     }
@@ -82,7 +87,7 @@ async function validateMany(request: ValidateManyRequest, nextPhase: () => void)
   return { kind: 'verdicts', verdicts };
 }
 
-/** Undefined if the bundle is missing and needed for compiling. */
+/** Returns undefined if the schema is not cached and the request has no bundle. */
 async function validatorOf(
   { key, bundle }: ValidateRequest | ValidateManyRequest,
   nextPhase: () => void,

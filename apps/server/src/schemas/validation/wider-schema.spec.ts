@@ -15,37 +15,37 @@ const closed = { properties: { a: text }, additionalProperties: false };
 const withPort = (port: JsonObject, more: JsonObject): JsonObject => ({ $defs: { port }, ...more });
 const port = { $ref: '#/$defs/port' };
 
-describe('a change of a schema', () => {
+describe('isWiderSchema', () => {
   it.each<readonly [string, JsonValue, JsonValue]>([
-    ['a new member where others are forbidden', closed, { ...closed, properties: { a: text, b: text } }],
-    ['a later limit', { maximum: 5, minLength: 2 }, { maximum: 6, minLength: 1 }],
-    ['one more choice', { enum: ['a', 1] }, { enum: ['b', 1, 'a'] }],
-    ['a member that is no longer required', { required: ['a', 'b'] }, { required: ['b'] }],
-    ['numbers instead of whole numbers', { type: 'integer' }, { type: ['number', 'null'] }],
-    ['one more alternative', { anyOf: [text] }, { anyOf: [text, { type: 'null' }] }],
+    ['a new field where additional ones are forbidden', closed, { ...closed, properties: { a: text, b: text } }],
+    ['a looser limit', { maximum: 5, minLength: 2 }, { maximum: 6, minLength: 1 }],
+    ['an additional enum value', { enum: ['a', 1] }, { enum: ['b', 1, 'a'] }],
+    ['a field that is no longer required', { required: ['a', 'b'] }, { required: ['b'] }],
+    ['number instead of integer', { type: 'integer' }, { type: ['number', 'null'] }],
+    ['an additional alternative', { anyOf: [text] }, { anyOf: [text, { type: 'null' }] }],
     ['a wider definition', withPort({ maximum: 1 }, port), withPort({ maximum: 2 }, port)],
-    ['no rule at all', closed, true],
-  ])('is known to accept all that was accepted before: %s', (_what, before, after) => {
+    ['removing all constraints', closed, true],
+  ])('recognizes a relaxation: %s', (_what, before, after) => {
     expect([wider(before, after), wider(after, before)]).toEqual([true, false]);
   });
 
   it.each<readonly [string, JsonValue, JsonValue]>([
-    ['a rule for a member that could have any value', {}, { properties: { a: text } }],
+    ['a constraint on a previously unconstrained field', {}, { properties: { a: text } }],
     ['another pattern', { pattern: 'a' }, { pattern: 'a|b' }],
     [
-      'a wider definition that is denied',
+      'a relaxed definition under not',
       withPort({ maximum: 1 }, { not: port }),
       withPort({ maximum: 2 }, { not: port }),
     ],
-    ['a definition in an unusual place', { x: text, $ref: '#/x' }, { x: { ...text, minLength: 1 }, $ref: '#/x' }],
+    ['a definition in a nonstandard location', { x: text, $ref: '#/x' }, { x: { ...text, minLength: 1 }, $ref: '#/x' }],
     ['an anchor', { $defs: { a: { $anchor: 'x' } } }, { $defs: { a: { $anchor: 'x' } } }],
     ['another $id', { $id: 'https://a.example/b', $ref: 'c' }, { $id: 'https://b.example/b', $ref: 'c' }],
-    ['choices that exclude each other', { const: 1 }, { const: 1, enum: [2] }],
-  ])('is not: %s', (_what, before, after) => {
+    ['contradictory const and enum', { const: 1 }, { const: 1, enum: [2] }],
+  ])('returns false for %s', (_what, before, after) => {
     expect(wider(before, after)).toBe(false);
   });
 
-  it('may be one of words for people', () => {
+  it('ignores annotations', () => {
     const [before, after] = [
       { title: 'Old', ...text },
       { title: 'New', description: 'Why', ...text },
@@ -53,7 +53,7 @@ describe('a change of a schema', () => {
     expect([wider(before, after), wider(after, before)]).toEqual([true, true]);
   });
 
-  it('counts only the keywords of its draft', () => {
+  it("considers only the keywords of the schema's draft", () => {
     expect(wider({ const: 1 }, { enum: [1] }, 'draft-04')).toBe(false);
     expect(wider({ const: 1 }, { enum: [1] }, 'draft-06')).toBe(true);
     const beside = { definitions: { a: text }, $ref: '#/definitions/a', maximum: 1 };
@@ -100,7 +100,7 @@ function aSchema(pick: Pick, depth = 3): JsonValue {
   );
 }
 
-/** The same with a few changes, not all of which make sense. */
+/** Applies a few random mutations, which may make the schema invalid. */
 function edited(pick: Pick, value: JsonValue): JsonValue {
   if (pick.chance(0.04)) return aSchema(pick, 1);
   if (typeof value === 'number') return value + pick.of([0, 0, 1, -1]);
@@ -110,7 +110,7 @@ function edited(pick: Pick, value: JsonValue): JsonValue {
   return Object.fromEntries(kept.map(([name, part]) => [name, edited(pick, part)]));
 }
 
-it('never calls a schema wider that refuses a value which the other accepts', async () => {
+it('never reports a schema as wider if it rejects a value that the original accepts', async () => {
   const judge = new Judge();
   const verdictsOf = async (schema: JsonValue): Promise<readonly boolean[] | undefined> => {
     try {

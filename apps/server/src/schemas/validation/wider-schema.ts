@@ -10,11 +10,11 @@ export interface DraftedSchema {
 }
 
 /**
- * Whether `after` accepts everything that `before` does, as far as their texts show it: false may mean "perhaps".
- *
- * What they refer to may become wider at the same time, but not narrower. So a `$ref` counts only where a wider part makes
- * the whole wider, and not below `not`, `oneOf`, `if` and the like. A schema compared with itself tells whether that holds
- * for all of its references.
+ * Returns whether `after` accepts everything that `before` does. The check is conservative: false can also mean
+ * "unknown".
+ * Referenced schemas may be relaxed at the same time, but not tightened. A `$ref` is therefore allowed only where
+ * relaxing its target relaxes the whole schema, so not under `not`, `oneOf`, `if` and similar keywords. Comparing a
+ * schema with itself checks that all of its references are in such positions.
  */
 export function isWiderSchema(before: DraftedSchema, after: DraftedSchema): boolean {
   if (before.draft !== after.draft || dependsOnContext(before.content) || dependsOnContext(after.content)) return false;
@@ -24,12 +24,12 @@ export function isWiderSchema(before: DraftedSchema, after: DraftedSchema): bool
   return isSame(idOf(before), idOf(after)) && isWider(before.content, after.content, dialect);
 }
 
-/** With these, what a part means depends on more than the part. */
+/** With these keywords, the meaning of a subschema depends on its context. */
 const contextKeywords = new Set([
   ...['$anchor', '$dynamicAnchor', '$dynamicRef', '$recursiveAnchor', '$recursiveRef'],
   ...['unevaluatedItems', 'unevaluatedProperties'],
 ]);
-/** To a whole schema or to one of its definitions, which stay in their places. */
+/** Matches a reference to a whole schema or to one of its definitions, whose locations are stable. */
 const plainReference = /^[^#]*(?:#(?:\/(?:\$defs|definitions)\/[^/]+)?)?$/;
 
 function dependsOnContext(value: JsonValue, isRoot = true): boolean {
@@ -50,7 +50,7 @@ const isSame = (before: JsonValue | undefined, after: JsonValue | undefined): bo
 
 const definitions = ['$defs', 'definitions'];
 
-/** Without the members that have no effect in this draft. */
+/** Drops the keywords that have no effect in this draft. */
 function effective(schema: JsonValue, { keywords, refStandsAlone }: Dialect): JsonObject {
   if (!isJsonObject(schema)) return {};
   const isAlone = refStandsAlone && member(schema, '$ref') !== undefined;
@@ -63,7 +63,7 @@ function isWider(before: JsonValue, after: JsonValue, dialect: Dialect): boolean
   if (after === true || before === false) return true;
   if (after === false) return false;
   const [held, next] = [effective(before, dialect), effective(after, dialect)];
-  // Whatever the new schema asks for has to follow from the old one.
+  // Every constraint of the new schema must follow from the old one.
   return Object.keys(next).every((keyword) => (rules.get(keyword) ?? onlySame(keyword))({ held, next, dialect }));
 }
 
@@ -74,7 +74,9 @@ interface Pair {
 }
 type Rule = (pair: Pair) => boolean;
 
-/** These keywords mean something together. Their references could make the whole narrower. */
+/**
+ * Requires a group of interdependent keywords to be unchanged and free of references, which could tighten the schema.
+ */
 const onlySame =
   (...keywords: readonly string[]): Rule =>
   ({ held, next }) =>
@@ -121,7 +123,7 @@ const asksForNoMore: Rule = ({ held, next }) => {
   return listed(member(next, 'required')).every((name) => before.includes(name));
 };
 
-/** One by one, because references may count the places. */
+/** Compares by position, because references may point to an index. */
 const eachWider = (before: readonly JsonValue[], after: readonly JsonValue[], dialect: Dialect): boolean =>
   before.every((part, place) => place >= after.length || isWider(part, after[place] ?? true, dialect));
 
@@ -150,7 +152,7 @@ const sameNames =
     });
   };
 
-/** A member that one of them does not name falls under its `additionalProperties`. */
+/** A field that one schema does not list falls under its `additionalProperties`. */
 const members: Rule = ({ held, next, dialect }) => {
   const [patterns, nextPatterns] = [partsOf(held, 'patternProperties'), partsOf(next, 'patternProperties')];
   if (!isSame(Object.keys(patterns).sort(), Object.keys(nextPatterns).sort())) return false;
@@ -165,7 +167,7 @@ const members: Rule = ({ held, next, dialect }) => {
   });
 };
 
-/** The first items, and the schema of all that follow. */
+/** Returns the tuple item schemas and the schema for all remaining items. */
 function itemsOf(schema: JsonObject): readonly [first: readonly JsonValue[], others: JsonValue] {
   const items = member(schema, 'items');
   if (isJsonArray(items)) return [items, member(schema, 'additionalItems') ?? true];
@@ -183,7 +185,7 @@ const named = (keywords: readonly string[], rule: (keyword: string) => Rule): re
   keywords.map((keyword) => [keyword, rule(keyword)]);
 const together = (...keywords: readonly string[]) => named(keywords, () => onlySame(...keywords));
 
-/** Of any other keyword only the same value is known to be no narrower. */
+/** Keywords that are not listed here must be unchanged. */
 const rules: ReadonlyMap<string, Rule> = new Map([
   ...named(['maximum', 'exclusiveMaximum', 'maxLength', 'maxItems', 'maxProperties'], (keyword) =>
     limit(keyword, (held, next) => held <= next),

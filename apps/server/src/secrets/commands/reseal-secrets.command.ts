@@ -10,7 +10,10 @@ export interface ResealSecrets {
   }[];
 }
 
-/** The same values, encrypted with the newest key. Whatever got a new value meanwhile has that key already. */
+/**
+ * Stores the same values encrypted with the newest key. A secret that was rotated in the meantime already uses that key
+ * and is skipped.
+ */
 export const resealSecrets = defineCommand<ResealSecrets, { readonly count: number }>({
   type: 'secret.reseal',
   version: 1,
@@ -19,7 +22,7 @@ export const resealSecrets = defineCommand<ResealSecrets, { readonly count: numb
   apply(state, { items }, { index: modIndex }) {
     let count = 0;
     for (const { projectId, name, version, sealed } of items) {
-      // Those of deleted projects too, because these may come back.
+      // Include soft-deleted projects, because they can be restored.
       const held = state.withDeleted(secrets).get(projectId, name);
       if (held?.version !== version || held.sealed === null) continue;
       state.of(secrets).put({ ...held, sealed, modIndex });
