@@ -1,11 +1,11 @@
 export interface Clock {
   /** Milliseconds since the epoch. May jump. */
   wall(): number;
-  /** The clock with which a leader stamps its entries; `wall` if not given. */
+  /** The clock that a leader uses to timestamp entries. Defaults to `wall`. */
   stamp?(): number;
-  /** Milliseconds that never go back, on the scale of `performance.now()`. */
+  /** Monotonic milliseconds, on the same scale as `performance.now()`. */
   monotonic(): number;
-  /** Calls `work` once after `ms`; the returned function cancels it. Does not keep the process alive. */
+  /** Calls `work` once after `ms`, and returns a function that cancels it. Does not keep the process alive. */
   after(ms: number, work: () => void): () => void;
 }
 

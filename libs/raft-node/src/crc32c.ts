@@ -1,4 +1,7 @@
-/** CRC-32C (Castagnoli, RFC 3720 B.4), eight bytes a step: 630-770 MB/s in V8. `zlib.crc32` uses another polynomial. */
+/**
+ * CRC-32C (Castagnoli, RFC 3720 B.4) with slicing-by-8, which reaches 630-770 MB/s in V8. `zlib.crc32` uses a different
+ * polynomial.
+ */
 const POLYNOMIAL = 0x82f63b78;
 
 const T0 = Int32Array.from({ length: 256 }, (_, byte) => {
@@ -18,7 +21,7 @@ function oneByteFurther(table: Int32Array): Int32Array {
   return table.map((value) => (value >>> 8) ^ T0[value & 255]!);
 }
 
-/** The checksum of `bytes[from, to)`. */
+/** Returns the checksum of `bytes[from, to)`. */
 export function crc32c(bytes: Uint8Array, from = 0, to = bytes.length): number {
   let crc = ~0;
   let i = from;

@@ -3,47 +3,50 @@ import type { Configuration, HardState, LogEntry, LogIdentity, SnapshotMark } fr
 import type { LogOptions } from './wal/write-ahead-log';
 import { WriteAheadLog } from './wal/write-ahead-log';
 
-/** What is known of a log when it has been opened. */
+/** The state of a log at the time it was opened. */
 export interface OpenedLog {
   readonly identity: LogIdentity;
   readonly hardState: HardState;
   readonly configuration: Configuration | null;
   readonly installing: SnapshotMark | null;
   readonly firstIndex: number;
-  /** The term of the entry before the first. */
+  /** The term of the entry before the first one. */
   readonly previousTerm: number;
   readonly lastIndex: number;
-  /** Bytes of a batch that was never acknowledged, cut from the end. */
+  /** The number of bytes truncated from the end because their batch was never acknowledged. */
   readonly tornBytes: number;
 }
 
-/** One step of a write: a term and vote, then entries, which replace everything from the first one's index on. */
+/** One step of a write: the term and vote, then entries that replace everything from the first entry's index onward. */
 export interface LogWrite {
   readonly hardState: HardState | null;
   readonly entries: readonly LogEntry[];
 }
 
-/** The write-ahead log for the event loop. Calls run in order. After a failed write, all further writes reject. */
+/**
+ * An asynchronous interface to the write-ahead log. Calls run in order. After a failed write, all further writes
+ * reject.
+ */
 export interface DurableLog {
   readonly opened: OpenedLog;
-  /** Writes the steps in order; resolves when all of them are durable, by one sync. */
+  /** Writes the steps in order with a single sync. Resolves when all of them are durable. */
   write(steps: readonly LogWrite[]): Promise<void>;
-  /** Records that this snapshot is about to be installed. Resolves when that is durable. */
+  /** Records that this snapshot is about to be installed. Resolves when the record is durable. */
   beginInstall(mark: SnapshotMark): Promise<void>;
-  /** Records that the snapshot is installed. Later entries stay if the log has the snapshot's entry. */
+  /** Records that the snapshot is installed. Later entries are kept if the log contains the snapshot's last entry. */
   endInstall(index: number, term: number): Promise<void>;
   read(from: number, maxBytes: number): Promise<LogEntry[]>;
-  /** Resolves with the first index that is left. */
+  /** Compacts the log up to `index`. Resolves with the first remaining index. */
   cutPrefix(index: number): Promise<number>;
   close(): Promise<void>;
 }
 
 export interface LogOrigin {
   readonly directory: string;
-  /** Only used to create a missing log, as are the next two. */
+  /** This and the next two fields are used only to create a log that does not exist yet. */
   readonly identity: LogIdentity;
   readonly configuration: Configuration;
-  /** The index that its first entry follows. */
+  /** The index before the log's first entry. */
   readonly startIndex: number;
   readonly options: LogOptions;
 }
@@ -63,7 +66,7 @@ export function describe(log: WriteAheadLog): OpenedLog {
   return { identity, hardState, configuration, installing, firstIndex, previousTerm, lastIndex, tornBytes };
 }
 
-/** The log on the calling thread: for simulated disks and tests, where a sync takes no time. */
+/** Runs the log on the calling thread. For simulated disks and tests, where a sync takes no time. */
 export class InlineLog implements DurableLog {
   readonly opened: OpenedLog;
   private readonly log: WriteAheadLog;

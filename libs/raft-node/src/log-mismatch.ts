@@ -1,4 +1,4 @@
-/** The database and the log do not belong together as they are; starting would lose or repeat entries. */
+/** The database and the log do not match. Starting anyway would lose or repeat entries. */
 export class LogMismatch extends Error {
   override readonly name = 'LogMismatch';
 }

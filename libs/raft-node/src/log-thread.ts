@@ -12,7 +12,7 @@ interface Waiting {
   reject(error: Error): void;
 }
 
-/** Runs the log in its own thread, so that its blocking calls do not block the event loop. */
+/** Runs the log in a worker thread, so that its blocking calls do not block the event loop. */
 export class LogThread implements DurableLog {
   private readonly waiting: Waiting[] = [];
   private ended: Error | undefined;
@@ -25,10 +25,10 @@ export class LogThread implements DurableLog {
       else next?.resolve(reply.value as never);
     });
     worker.on('error', (error: Error) => this.end(error));
-    worker.on('exit', () => this.end(new Error('The thread of the write-ahead log has ended.')));
+    worker.on('exit', () => this.end(new Error('The write-ahead log thread has exited.')));
   }
 
-  /** False in uncompiled code: the test runner does not compile what a worker loads. */
+  /** False in uncompiled code, because the test runner does not compile the files that a worker loads. */
   static isAvailable(): boolean {
     return existsSync(join(__dirname, 'log-worker.js'));
   }

@@ -10,7 +10,7 @@ import type { HardState, SnapshotMark } from './wal/record';
 import { encodeEntries } from './wal/record-codec';
 import type { WriteAheadLog } from './wal/write-ahead-log';
 
-/** A LogWrite with its entries encoded, so that they cross to the thread without a copy. */
+/** A LogWrite with its entries already encoded, so that they can be transferred to the thread without copying. */
 export interface EncodedWrite {
   readonly hardState: HardState | null;
   /** Empty if there are no entries. */
@@ -29,14 +29,14 @@ export type LogRequest =
 
 export interface LogFailure {
   readonly message: string;
-  /** An error loses its class between threads, so these fields are sent to build a LogDamaged again. */
+  /** Errors lose their class between threads, so these fields are sent to reconstruct a LogDamaged. */
   readonly damage?: Pick<LogDamaged, 'file' | 'offset' | 'reason'>;
 }
 
-/** Replies come in the order of the requests. The first one describes the opened log. */
+/** Replies are sent in request order. The first reply describes the opened log. */
 export type LogReply = { readonly value: OpenedLog | Uint8Array | number | null } | { readonly failure: LogFailure };
 
-/** Answers the requests of the event loop, in a thread that may block on the disk. */
+/** Serves requests from the main thread. This thread is allowed to block on the disk. */
 function serve(port: MessagePort, log: WriteAheadLog, lock: LockWatch | undefined): void {
   port.on('message', (request: LogRequest) => {
     reply(port, () => {

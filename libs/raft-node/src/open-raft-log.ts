@@ -20,29 +20,33 @@ import type { LogOptions } from './wal/write-ahead-log';
 import { DEFAULT_LOG_OPTIONS, WriteAheadLog } from './wal/write-ahead-log';
 
 export interface RaftLogOptions {
-  /** Where the log lives. No other process may have it open. */
+  /** The log's directory. No other process may have it open. */
   readonly directory: string;
   readonly nodeId: string;
-  /** How to begin a missing log. Without this, a missing log is an error. */
+  /** How to create the log if it does not exist. If unset, a missing log is an error. */
   readonly begin?: FirstLog;
   /**
-   * The connection to the other members. The caller starts and closes it, sets its peers, and passes what arrives to
-   * `handlers`. A group of one needs none.
+   * The connection to the other members. The caller starts and closes it, sets its peers, and passes incoming traffic
+   * to `handlers`. Not needed for a single node.
    */
   readonly transport?: Pick<Transport, 'send' | 'request'>;
-  /** The directory for snapshots to send or receive, on a real disk. Without it, this node does neither. */
+  /** The directory for snapshots being sent or received, on a real disk. If unset, this node does neither. */
   readonly snapshotsDirectory?: string;
-  /** Called once, when the log can no longer be trusted (disk error, throwing consumer). The process must exit then. */
+  /**
+   * Called once if the log can no longer be trusted (a disk error, or the consumer threw). The process must then exit.
+   */
   readonly onFatal: (error: Error) => void;
   readonly onWarning?: (message: string) => void;
-  /** Called before a write of these entries, and its result when they are durable. Neither may throw. */
+  /**
+   * Called before entries are written. The function that it returns is called when they are durable. Neither may throw.
+   */
   readonly observeWrite?: ObserveWrite;
-  /** Used instead of the operating system's disk. The log then runs on the calling thread. */
+  /** Replaces the real file system. The log then runs on the calling thread. */
   readonly fileSystem?: FileSystem;
   readonly limits?: Partial<LogLimits & LogOptions>;
   readonly timing?: Partial<Timing>;
   readonly clock?: Clock;
-  /** Uniform in [0, 1). */
+  /** Returns a uniform random number in [0, 1). */
   readonly random?: () => number;
 }
 
@@ -53,8 +57,8 @@ export function logExists(directory: string, fileSystem: FileSystem = new RealFi
 }
 
 /**
- * Opens a member's log, or begins it. Rejects with DirectoryInUse, LogDamaged or LogMismatch, whose messages say what to
- * do. `start` has to follow.
+ * Opens or creates a member's log. Rejects with DirectoryInUse, LogDamaged or LogMismatch, whose messages say what to
+ * do. Call `start` next.
  */
 export async function openRaftLog<Result>(options: RaftLogOptions): Promise<RaftLog<Result>> {
   const {
@@ -84,7 +88,7 @@ export async function openRaftLog<Result>(options: RaftLogOptions): Promise<Raft
 async function openLog(options: RaftLogOptions, fileSystem: FileSystem): Promise<DurableLog> {
   const { directory, nodeId, begin, limits } = options;
   if (begin === undefined && !WriteAheadLog.exists(fileSystem, directory)) {
-    throw new LogMismatch(`There is no log in ${directory}, and nothing to begin one with.`);
+    throw new LogMismatch(`There is no log in ${directory}, and no initial configuration to create one from.`);
   }
   const startIndex = begin?.startIndex ?? 0;
   const origin: LogOrigin = {

@@ -7,12 +7,12 @@ import type { LogError, Leadership } from './replicated-log';
 
 async function aMajorityLeaves(world: Cluster, one: ClusterNode): Promise<ClusterNode> {
   world.network.isolate(one.nodeId);
-  await world.clock.until('another leads', () => world.followers().length > 0 && world.leader !== one);
+  await world.clock.until('another node is the leader', () => world.followers().length > 0 && world.leader !== one);
   return world.leader!;
 }
 
-describe('the log of three nodes: proposals', () => {
-  it('takes them on every node, and answers with what that node applied', async () => {
+describe('RaftLog with three nodes: proposals', () => {
+  it("accepts proposals on every node and resolves with that node's result", async () => {
     const world = await aCluster(3);
     const proposed = await world.clock.settled(
       Promise.all(world.nodes.map(({ nodeId, log }) => log.propose(bytes(`from ${nodeId}`)))),
@@ -26,7 +26,7 @@ describe('the log of three nodes: proposals', () => {
     for (const other of others) expect(other).toEqual(one);
   });
 
-  it('sends what comes together on a follower in one request', async () => {
+  it("forwards a follower's concurrent proposals in one request", async () => {
     const world = await aCluster(3);
     const [follower] = world.followers();
     const before = world.network.sent.propose ?? 0;
@@ -35,7 +35,7 @@ describe('the log of three nodes: proposals', () => {
     expect(follower!.consumer.commands).toEqual(Array.from({ length: 200 }, (_, i) => `${i}`));
   });
 
-  it('settles each once, with nothing lost, when the leader dies with proposals of all nodes in flight', async () => {
+  it('settles every proposal once and loses none when the leader crashes with proposals in flight', async () => {
     const world = await aCluster(3, {}, 7);
     const leader = world.leader!;
     const outcomes: string[] = [];
@@ -59,14 +59,14 @@ describe('the log of three nodes: proposals', () => {
     expect(leader.consumer.commands).toEqual(world.followers()[0]!.consumer.commands);
   });
 
-  it('makes an attempt again that a new leader has overwritten', async () => {
+  it('retries a proposal that a new leader has overwritten', async () => {
     const world = await aCluster(3);
     const old = world.leader!;
     world.network.isolate(old.nodeId);
     const proposal = old.log.propose(bytes('lost'));
     await world.clock.advance(20);
     expect(old.log.status().lastIndex).toBe(2);
-    await world.clock.until('another leads', () => world.leader !== old);
+    await world.clock.until('another node is the leader', () => world.leader !== old);
     world.network.heal();
     const { index, term } = await world.clock.settled(proposal);
     expect([index, term]).toEqual([3, 2]);
@@ -74,7 +74,7 @@ describe('the log of three nodes: proposals', () => {
     for (const node of world.nodes) expect(timesApplied(node, 'lost')).toBe(1);
   });
 
-  it('tells the new leader what the old one did not answer', async () => {
+  it('resends unacknowledged proposals to the new leader', async () => {
     const world = await aCluster(3);
     const old = world.leader!;
     const [follower] = world.followers();
@@ -86,7 +86,7 @@ describe('the log of three nodes: proposals', () => {
     expect(timesApplied(follower!, 'x')).toBe(1);
   });
 
-  it('settles with the first attempt when the answer to it was lost, though the second is in the log as well', async () => {
+  it('resolves with the first attempt if its response was lost, even though the retry is also in the log', async () => {
     const world = await aCluster(3);
     const [follower] = world.followers();
     let answers = 0;
@@ -103,7 +103,7 @@ describe('the log of three nodes: proposals', () => {
     expect(follower!.consumer.entries.find(({ data }) => data !== null)?.index).toBe(index);
   });
 
-  it('says at the deadline what it knows: nothing was written, or nobody can tell', async () => {
+  it('reports at the deadline whether nothing was written or the outcome is unknown', async () => {
     const world = await aCluster(3);
     const old = world.leader!;
     const [follower, other] = world.followers();
@@ -111,7 +111,7 @@ describe('the log of three nodes: proposals', () => {
     world.network.isolate(follower!.nodeId);
     const soon = (): { deadlineMs: number } => ({ deadlineMs: world.clock.time + 3_000 });
     const appended = codeOf(old.log.propose(bytes('appended'), soon()));
-    await world.clock.until('the follower is alone', () => follower!.log.status().leaderId === null);
+    await world.clock.until('the follower has no leader', () => follower!.log.status().leaderId === null);
     const led = codeOf(follower!.log.propose(bytes('nobody leads'), soon()));
     const blind = codeOf(other!.log.readIndex(soon()));
     await world.clock.advance(3_100);
@@ -124,7 +124,7 @@ describe('the log of three nodes: proposals', () => {
     expect(await world.clock.settled(codeOf(asked))).toBe('outcome-unknown');
   });
 
-  it('lets the limits of the leader reach a proposer elsewhere', async () => {
+  it("propagates the leader's overload to a proposing follower", async () => {
     const world = await aCluster(3, { limits: { maxUnappliedBytes: 5_000 } });
     const [follower] = world.followers();
     world.leader!.consumer.close();
@@ -135,7 +135,7 @@ describe('the log of three nodes: proposals', () => {
     await world.clock.settled(Promise.all(proposals));
   });
 
-  it('keeps the memory of a follower bounded whose consumer takes nothing, and lets it catch up', async () => {
+  it('bounds the memory of a follower whose consumer is stalled, and lets it catch up', async () => {
     const world = await aCluster(3, { limits: { maxUnappliedBytes: 20_000 } });
     const [follower] = world.followers();
     follower!.consumer.close();
@@ -150,7 +150,7 @@ describe('the log of three nodes: proposals', () => {
     expect(world.network.sent.vote).toBe(2);
   });
 
-  it('goes on when the disk of a follower fails, whose node ends', async () => {
+  it("continues when a follower's disk fails, and halts that follower", async () => {
     const world = await aCluster(3);
     const [follower] = world.followers();
     follower!.disk.failNext('sync');
@@ -161,7 +161,7 @@ describe('the log of three nodes: proposals', () => {
     await world.clock.settled(world.leader!.log.propose(bytes('c')));
   });
 
-  it('ends on a disk that is older than what it acknowledged, and says what to do', async () => {
+  it('halts a node whose disk is older than what it acknowledged, and says what to do', async () => {
     const world = await aCluster(3);
     const [follower] = world.followers();
     await world.clock.settled(world.leader!.log.propose(bytes('a')));
@@ -170,14 +170,14 @@ describe('the log of three nodes: proposals', () => {
     for (const name of follower!.disk.list('/log')) follower!.disk.remove(`/log/${name}`);
     follower!.consumer = new RecordingConsumer(0);
     await follower!.start(configuration([]));
-    await world.clock.until('it has ended', () => follower!.fatal.length > 0);
+    await world.clock.until('the node has halted', () => follower!.fatal.length > 0);
     expect(follower!.fatal[0]).toBeInstanceOf(LogMismatch);
-    expect(follower!.fatal[0]!.message).toMatch(/disk is an old copy.*remove n\d .*NODE_ID that was never used/);
+    expect(follower!.fatal[0]!.message).toMatch(/disk is an old copy.*remove n\d .*a new NODE_ID/);
     expect(await codeOf(follower!.log.propose(bytes('b')))).toBe('stopped');
     await world.clock.settled(world.leader!.log.propose(bytes('c')));
   });
 
-  it('comes back after all have lost power, with everything that was acknowledged', async () => {
+  it('keeps every acknowledged write after all nodes lose power', async () => {
     const world = await aCluster(3, {}, 3);
     const proposals = Array.from({ length: 40 }, (_, i) => world.nodes[i % 3]!.log.propose(bytes(`${i}`)));
     await world.clock.settled(Promise.all(proposals));
@@ -193,8 +193,8 @@ describe('the log of three nodes: proposals', () => {
   });
 });
 
-describe('the log of three nodes: reads', () => {
-  it('places them at or behind every acknowledged write, on leader and followers', async () => {
+describe('RaftLog with three nodes: reads', () => {
+  it('returns a read index that covers every acknowledged write, on the leader and on followers', async () => {
     const world = await aCluster(3);
     const { index } = await world.clock.settled(world.leader!.log.propose(bytes('a')));
     for (const { log } of world.nodes) {
@@ -202,7 +202,7 @@ describe('the log of three nodes: reads', () => {
     }
   });
 
-  it('asks once for all that wait', async () => {
+  it('sends one request for all waiting reads', async () => {
     const world = await aCluster(3);
     const [follower] = world.followers();
     const before = world.network.sent['read-index'] ?? 0;
@@ -210,18 +210,18 @@ describe('the log of three nodes: reads', () => {
     expect(world.network.sent['read-index']! - before).toBe(1);
   });
 
-  it('never answers on a leader that was cut off, and answers when it is back', async () => {
+  it('does not resolve on a partitioned leader until the partition heals', async () => {
     const world = await aCluster(3);
     const old = world.leader!;
     world.network.isolate(old.nodeId);
     const read = old.log.readIndex({ deadlineMs: world.clock.time + 20_000 });
-    await world.clock.until('another leads', () => world.leader !== old);
+    await world.clock.until('another node is the leader', () => world.leader !== old);
     const { index } = await world.clock.settled(world.leader!.log.propose(bytes('newer')));
     world.network.heal();
     expect(await world.clock.settled(read)).toBeGreaterThanOrEqual(index);
   });
 
-  it('gives up at the deadline', async () => {
+  it('rejects at the deadline', async () => {
     const world = await aCluster(3);
     const old = world.leader!;
     world.network.isolate(old.nodeId);
@@ -231,8 +231,8 @@ describe('the log of three nodes: reads', () => {
   });
 });
 
-describe('the log of three nodes: leadership', () => {
-  it('goes to the node that is named, asked on any node, and to the one furthest along when none is', async () => {
+describe('RaftLog with three nodes: leadership', () => {
+  it('transfers from any node to the specified node, or to the most up-to-date one', async () => {
     const world = await aCluster(3);
     const [one, other] = world.followers();
     const heard: Leadership[] = [];
@@ -247,7 +247,7 @@ describe('the log of three nodes: leadership', () => {
     expect(refused).toMatchObject({ code: 'refused', reason: 'not-a-voter' });
   });
 
-  it('is handed over before a node stops, without a proposal that fails', async () => {
+  it('transfers before a node stops, without failing any proposal', async () => {
     const world = await aCluster(3);
     const leader = world.leader!;
     const followers = world.followers();
@@ -262,21 +262,21 @@ describe('the log of three nodes: leadership', () => {
     expect(await codeOf(leader.log.propose(bytes('x')))).toBe('stopped');
   });
 
-  it('is handed over when the wall clock of the leader jumps, before that time is stamped', async () => {
+  it("transfers when the leader's wall clock jumps, before any entry gets that time", async () => {
     const world = await aCluster(3);
     const leader = world.leader!;
     leader.wallOffset = 3_600_000;
     const proposals = world.nodes.map(({ log }) => log.propose(bytes('x')));
     await world.clock.settled(Promise.all(proposals));
     expect(leader.leads).toBe(false);
-    expect(leader.warnings[0]).toMatch(/jumped by 3600000 ms\. This leader hands leadership over/);
+    expect(leader.warnings[0]).toMatch(/jumped by 3600000 ms\. Transferring leadership/);
     for (const at of leader.consumer.times) expect(at).toBeLessThan(1_700_000_000_000 + world.clock.time + 1);
     leader.wallOffset += 1_000;
     await world.clock.advance(100);
     expect(leader.warnings).toHaveLength(1);
   });
 
-  it('stays with a leader whose clock jumped when nobody can take over', async () => {
+  it('stays with a leader whose clock jumped if no other node can take over', async () => {
     const world = await aCluster(3, { timing: { electionMs: 300, heartbeatMs: 50 } });
     const leader = world.leader!;
     world.network.swallows = (_from, _to, what) => what === 'timeout-now';
@@ -286,7 +286,7 @@ describe('the log of three nodes: leadership', () => {
     expect(leader.leads).toBe(true);
     expect(leader.warnings).toEqual([
       expect.stringMatching(/jumped by -10000/),
-      expect.stringMatching(/Nobody took over/),
+      expect.stringMatching(/No other node took over/),
     ]);
   });
 });

@@ -1,7 +1,7 @@
 import { aCluster } from '../test/a-cluster';
 import { describeReplicatedLog } from '../test/replicated-log.contract';
 
-describeReplicatedLog('three nodes with disks of their own', async (count) => {
+describeReplicatedLog('three Raft nodes with their own disks', async (count) => {
   const world = await aCluster(count);
   return {
     members: world.nodes,

@@ -7,7 +7,7 @@ import type { LogError } from './replicated-log';
 
 const change = (...changes: MemberChange[]): MembershipChange => ({ type: 'change', changes, transition: 'auto' });
 
-describe('the log of three nodes: membership', () => {
+describe('RaftLog with three nodes: membership', () => {
   const learner = (node: ClusterNode): MemberChange => ({ type: 'add-learner', member: node.member });
   const voter = (node: ClusterNode): MemberChange => ({ type: 'add-voter', member: node.member });
   const gone = (node: ClusterNode): MemberChange => ({ type: 'remove', member: node.member });
@@ -20,7 +20,7 @@ describe('the log of three nodes: membership', () => {
     return { world, fourth };
   }
 
-  it('takes a learner in, promotes it, demotes and removes it, asked on any node', async () => {
+  it('adds, promotes, demotes and removes a learner, from any node', async () => {
     const { world, fourth } = await withAFourth();
     const [follower] = world.followers();
     await world.clock.settled(follower!.log.changeMembership(change(learner(fourth))));
@@ -41,7 +41,7 @@ describe('the log of three nodes: membership', () => {
     expect(JSON.parse(world.leader!.consumer.membership)).toEqual(configuration(['n1#a', 'n2#a', 'n3#a']));
   });
 
-  it('replaces a node by another through a joint configuration, and resolves when that is left', async () => {
+  it('replaces a node through joint consensus, and resolves after leaving the joint configuration', async () => {
     const { world, fourth } = await withAFourth();
     const [follower] = world.followers();
     await world.clock.settled(world.leader!.log.changeMembership(change(learner(fourth))));
@@ -52,7 +52,7 @@ describe('the log of three nodes: membership', () => {
     expect(voters).not.toContain(follower!.member);
   });
 
-  it('says why a change cannot be made', async () => {
+  it('reports why a change is rejected', async () => {
     const { world, fourth } = await withAFourth();
     const [follower] = world.followers();
     const refusalOf = async (wanted: MembershipChange): Promise<unknown> =>
@@ -64,15 +64,15 @@ describe('the log of three nodes: membership', () => {
     expect(fourth.log.status().voters).toEqual([]);
   });
 
-  it('moves on without a leader that removes itself', async () => {
+  it('elects a new leader when the leader removes itself', async () => {
     const world = await aCluster(3);
     const leader = world.leader!;
     await world.clock.settled(leader.log.changeMembership(change(gone(leader))));
-    await world.clock.until('another leads', () => world.leader !== undefined && world.leader !== leader);
+    await world.clock.until('another node is the leader', () => world.leader !== undefined && world.leader !== leader);
     await world.clock.settled(world.leader!.log.propose(bytes('x')));
   });
 
-  it('is not disturbed by a removed node that goes on calling', async () => {
+  it('is not disrupted by a removed node that keeps sending messages', async () => {
     const world = await aCluster(3);
     const [removed] = world.followers();
     await world.clock.settled(world.leader!.log.changeMembership(change(gone(removed!))));
@@ -85,13 +85,13 @@ describe('the log of three nodes: membership', () => {
     expect(timesApplied(world.leader!, 'from outside')).toBe(0);
   });
 
-  it('has its members at every boot, whether the consumer or the log knows them', async () => {
+  it('restores the membership at startup, from either the consumer or the log', async () => {
     const { world, fourth } = await withAFourth();
     await world.clock.settled(world.leader!.log.changeMembership(change(learner(fourth))));
     await world.untilEqual();
     for (const node of world.nodes) await node.crash();
     for (const node of world.nodes) {
-      // As if the database had not written the change yet.
+      // Simulate a database that has not written the change yet.
       if (node !== fourth) {
         node.consumer.entries = node.consumer.entries.slice(0, 1);
         node.consumer.appliedIndex = 1;

@@ -4,8 +4,8 @@ import { bytes, RecordingConsumer } from '../test/recording-consumer';
 import { LogMismatch } from './log-mismatch';
 import { openRaftLog } from './open-raft-log';
 
-describe('the log of a group of one, when it starts', () => {
-  it('refuses a database that is ahead of it, or behind its first entry, and says what to do', async () => {
+describe('RaftLog startup on a single node', () => {
+  it('rejects a database that is ahead of the log or behind its first entry, and says what to do', async () => {
     const node = await aNode({ limits: { keptEntries: 1, segmentBytes: 8192 } });
     for (let i = 0; i < 100; i += 1) await node.log.propose(bytes('x'.repeat(300)));
     node.log.release(101);
@@ -19,13 +19,13 @@ describe('the log of a group of one, when it starts', () => {
     const { firstIndex } = node.log.status();
     expect(firstIndex).toBeGreaterThan(50);
     await expect(node.log.start(new RecordingConsumer(firstIndex - 2))).rejects.toThrow(
-      /behind the log's first entry.*restore DATA_DIR/,
+      /behind the log's first entry.*Restore DATA_DIR/,
     );
     await node.log.start(new RecordingConsumer(firstIndex - 1));
     expect(node.log.status().appliedIndex).toBe(102);
   });
 
-  it('refuses the log of another node, and a log of nobody', async () => {
+  it("rejects another node's log and a missing log", async () => {
     const node = await aNode();
     await node.stop();
     const common = { directory: '/log', fileSystem: node.disk, onFatal: () => undefined };
@@ -34,18 +34,18 @@ describe('the log of a group of one, when it starts', () => {
     await node.restart();
   });
 
-  it('refuses a membership that it cannot read', async () => {
+  it('rejects a membership that it cannot parse', async () => {
     const node = await aNode();
     await node.stop();
     await node.open(configuration([]));
     await expect(node.log.start(new RecordingConsumer(1, '{"voters":["n1"],"learners":[]}'))).rejects.toThrow(
-      /membership kept at index 1 cannot be read/,
+      /membership stored at index 1 cannot be read/,
     );
   });
 });
 
-describe('a node that knows more than the others', () => {
-  it('ends, rather than serve a history of its own, when an old disk and a late node have gone on without it', async () => {
+describe('a node that has committed entries the others have lost', () => {
+  it('halts instead of serving a divergent history when a wiped node and a lagging node elect a leader without it', async () => {
     const world = await aCluster(3);
     const formedWith = configuration(world.nodes.map(({ member }) => member));
     const newest = world.leader!;
@@ -58,12 +58,12 @@ describe('a node that knows more than the others', () => {
     old!.consumer = new RecordingConsumer(0);
     await old!.start(formedWith);
     await late!.restart();
-    await world.clock.until('they have a leader', () => old!.leads || late!.leads);
+    await world.clock.until('they have elected a leader', () => old!.leads || late!.leads);
     await newest.restart();
-    await world.clock.until('it has ended', () => newest.fatal.length > 0);
+    await world.clock.until('the node has halted', () => newest.fatal.length > 0);
     expect(newest.fatal[0]).toBeInstanceOf(LogMismatch);
     expect(newest.fatal[0]!.message).toMatch(
-      /have lost what (n\d) knows to be committed.*keep its disk.*recover.* on \1/,
+      /have lost entries that (n\d) knows to be committed.*keep its disk.*recover.* on \1/,
     );
     expect(await codeOf(newest.log.readIndex())).toBe('stopped');
   });

@@ -7,8 +7,8 @@ import { LogPoisoned } from './wal/log-damage';
 
 const turn = (): Promise<void> => new Promise((resolve) => setImmediate(() => setImmediate(resolve)));
 
-describe('the log of a group of one', () => {
-  it('resolves a proposal with its index, term and result, after it is durable and applied', async () => {
+describe('RaftLog with a single node', () => {
+  it('resolves a proposal with its index, term and result once it is durable and applied', async () => {
     const node = await aNode();
     const proposed = await node.log.propose(bytes('a'));
     expect(proposed).toEqual({ index: 2, term: 1, result: 'result 2' });
@@ -20,7 +20,7 @@ describe('the log of a group of one', () => {
     expect(node.consumer.entries[1]).toEqual(entries[1]);
   });
 
-  it('begins each life as a leader does: a new term, its own vote, an entry without a command', async () => {
+  it('starts a new term with its own vote and a no-op entry on every restart', async () => {
     const node = await aNode();
     await node.stop();
     await node.restart();
@@ -43,7 +43,7 @@ describe('the log of a group of one', () => {
     expect(node.disk.list('/log')).toHaveLength(1);
   });
 
-  it('gathers what is proposed while a sync runs into one batch', async () => {
+  it('batches proposals that arrive during a sync', async () => {
     const { log, disk, consumer } = await aNode();
     const before = disk.syncs;
     const proposals = await Promise.all(Array.from({ length: 500 }, (_, i) => log.propose(bytes(`c${i}`))));
@@ -52,7 +52,7 @@ describe('the log of a group of one', () => {
     expect(consumer.commands).toEqual(Array.from({ length: 500 }, (_, i) => `c${i}`));
   });
 
-  it('lets what forms behind a stalled sync go out with one sync', async () => {
+  it('writes everything queued behind a stalled sync with one more sync', async () => {
     const { log, disk, fileSystem } = await aNode();
     fileSystem.beginStall();
     const first = log.propose(bytes('first'));
@@ -68,7 +68,7 @@ describe('the log of a group of one', () => {
     expect(disk.syncs - before).toBe(2);
   });
 
-  it('applies a long entry alone, after the consumer had a turn to prepare it', async () => {
+  it('applies a large entry on its own, after giving the consumer a turn to prepare it', async () => {
     const { log, consumer } = await aNode();
     const long = proposalMemory(600 << 10).fill('x');
     await Promise.all([bytes('a'), bytes('b'), long, bytes('c')].map((data) => log.propose(data)));
@@ -78,7 +78,7 @@ describe('the log of a group of one', () => {
     expect(consumer.prepared[0]).toBe(consumer.entries[3]);
   });
 
-  it('stamps times that never go back while the wall clock does, and warns of the jump', async () => {
+  it('never moves timestamps backward when the wall clock does, and warns about the jump', async () => {
     const node = await aNode();
     await node.log.propose(bytes('a'));
     node.wallOffset = -10_000;
@@ -95,12 +95,12 @@ describe('the log of a group of one', () => {
     expect(node.leads).toBe(true);
   });
 
-  it('marks entries without a command as having no time', async () => {
+  it('gives entries without a command a timestamp of 0', async () => {
     const { consumer } = await aNode();
     expect(consumer.entries).toEqual([{ index: 1, term: 1, at: 0, data: null, membership: null }]);
   });
 
-  it('replays what the consumer has not seen, in batches, as fast as it takes them', async () => {
+  it('replays unapplied entries in batches, as fast as the consumer accepts them', async () => {
     const node = await aNode();
     await Promise.all(Array.from({ length: 600 }, (_, i) => node.log.propose(bytes(`${i} ${'x'.repeat(600)}`))));
     await node.stop();
@@ -121,7 +121,7 @@ describe('the log of a group of one', () => {
     );
   });
 
-  it('keeps what its limits say of what the database holds, and no entry that it does not hold', async () => {
+  it('compacts to the retention limit, but never past what the database has', async () => {
     const node = await aNode({ limits: { keptEntries: 64, segmentBytes: 8192 } });
     for (let i = 0; i < 10; i += 1) {
       await Promise.all(Array.from({ length: 30 }, () => node.log.propose(bytes('x'.repeat(300)))));
@@ -137,14 +137,14 @@ describe('the log of a group of one', () => {
     expect(node.log.status().lastIndex).toBe(302);
   });
 
-  it('cuts the log by its weight as well', async () => {
+  it('also compacts the log by size', async () => {
     const node = await aNode({ limits: { keptBytes: 64 << 10 } });
     await Promise.all(Array.from({ length: 20 }, () => node.log.propose(Buffer.alloc(10_000))));
     node.log.release(21);
     expect(node.log.status().firstIndex).toBe(16);
   });
 
-  it('refuses what is too large, and what finds the queue full, and serves again when the disk does', async () => {
+  it('rejects oversized proposals and those that find the queue full, and recovers with the disk', async () => {
     const { log, fileSystem } = await aNode({ limits: { maxEntryBytes: 1000, maxPending: 8, maxPendingBytes: 4000 } });
     expect(await codeOf(log.propose(Buffer.alloc(1001)))).toBe('too-large');
     fileSystem.beginStall();
@@ -161,7 +161,7 @@ describe('the log of a group of one', () => {
     expect(log.status()).toMatchObject({ pendingProposals: 0, appliedIndex: 13 });
   });
 
-  it('counts what is durable and not yet applied against the queue, while the consumer takes nothing', async () => {
+  it('counts durable but unapplied proposals against the queue limit while the consumer is stalled', async () => {
     const { log, consumer } = await aNode({ limits: { maxPending: 5 } });
     consumer.close();
     const waiting = Array.from({ length: 5 }, () => log.propose(bytes('x')));
@@ -174,7 +174,7 @@ describe('the log of a group of one', () => {
     expect(await log.readIndex()).toBe(6);
   });
 
-  it('refuses proposals as long as too much waits for the consumer', async () => {
+  it('rejects proposals while too much data is waiting for the consumer', async () => {
     const { log, consumer, world } = await aNode({ limits: { maxUnappliedBytes: 10_000 } });
     consumer.close();
     const waiting = Array.from({ length: 12 }, () => log.propose(Buffer.alloc(1000)));
@@ -185,7 +185,7 @@ describe('the log of a group of one', () => {
     expect(await codeOf(log.propose(bytes('x')))).toBe('resolved');
   });
 
-  it('never applies what its own sync has not covered', async () => {
+  it('never applies an entry before its own sync has covered it', async () => {
     const { log, consumer, fileSystem } = await aNode();
     fileSystem.beginStall();
     const proposal = log.propose(bytes('x'));
@@ -197,7 +197,7 @@ describe('the log of a group of one', () => {
     expect(await log.readIndex()).toBe(2);
   });
 
-  it('tells its owner once when a sync fails, and does not know what became of the proposals under way', async () => {
+  it('calls onFatal once when a sync fails, and reports in-flight proposals as outcome-unknown', async () => {
     const node = await aNode();
     const { log, disk, fatal } = node;
     const { syncs } = disk;
@@ -215,7 +215,7 @@ describe('the log of a group of one', () => {
     expect(node.consumer.commands.length).toBeLessThanOrEqual(4);
   });
 
-  it('tells its owner when the consumer throws, and applies nothing after that', async () => {
+  it('calls onFatal when the consumer throws, and applies nothing more', async () => {
     const { log, consumer, fatal } = await aNode();
     consumer.throwAt = 3;
     const outcomes = await Promise.all(['a', 'b', 'c'].map((text) => codeOf(log.propose(bytes(text)))));
@@ -225,7 +225,7 @@ describe('the log of a group of one', () => {
     expect(log.status()).toMatchObject({ role: 'follower', leaderId: null });
   });
 
-  it('finishes what is in flight when it stops, and takes nothing more', async () => {
+  it('finishes in-flight proposals when it stops, and rejects new ones', async () => {
     const node = await aNode();
     const proposals = Array.from({ length: 20 }, () => node.log.propose(bytes('x')));
     const stopped = node.log.stop();
@@ -238,7 +238,7 @@ describe('the log of a group of one', () => {
     expect(node.consumer.commands).toHaveLength(20);
   });
 
-  it('stops in bounded time while the consumer takes nothing', async () => {
+  it('stops within the timeout while the consumer is stalled', async () => {
     const { log, consumer, world } = await aNode({ limits: { stopMs: 500 } });
     consumer.close();
     const proposal = codeOf(log.propose(bytes('x')));
@@ -246,7 +246,7 @@ describe('the log of a group of one', () => {
     expect(await proposal).toBe('outcome-unknown');
   });
 
-  it('holds the bytes as they were when they were proposed', async () => {
+  it('copies the proposed bytes, so that later changes to the buffer have no effect', async () => {
     const { log, consumer } = await aNode();
     const data = bytes('before');
     const proposal = log.propose(data);
@@ -255,7 +255,7 @@ describe('the log of a group of one', () => {
     expect(consumer.commands).toEqual(['before']);
   });
 
-  it('does not know the outcome of a proposal whose time is over while the disk hangs', async () => {
+  it('reports outcome-unknown when the deadline passes while the disk hangs', async () => {
     const { log, fileSystem, world } = await aNode();
     fileSystem.beginStall();
     const proposal = codeOf(log.propose(bytes('x'), { deadlineMs: world.clock.time + 300 }));

@@ -14,7 +14,7 @@ describe('a cluster whose log starts far from index 0', () => {
   beforeEach(() => (root = mkdtempSync(join(tmpdir(), 'start-index-'))));
   afterEach(() => rmSync(root, { recursive: true, force: true }));
 
-  it('elects, writes, survives its leader, and takes in a member that begins with nothing', async () => {
+  it('elects a leader, commits writes, survives a leader crash, and adds an empty member', async () => {
     const world = new Cluster({ snapshotsIn: root });
     const aNode = (appliedIndex: number): ClusterNode => {
       const node = world.addNode();
@@ -27,11 +27,11 @@ describe('a cluster whose log starts far from index 0', () => {
     for (const node of nodes) await node.start(formedWith, { startIndex });
     const first = await world.untilLed();
     const { index } = await world.clock.settled(world.followers()[0]!.log.propose(bytes('on a follower')));
-    // The leader's first entry comes before it.
+    // The leader's no-op entry comes first.
     expect(index).toBe(startIndex + 2);
 
     await first.crash('power');
-    await world.clock.until('another leads', () => world.leader !== undefined && world.leader !== first);
+    await world.clock.until('another node is the leader', () => world.leader !== undefined && world.leader !== first);
     await world.clock.settled(world.leader!.log.propose(bytes('without the first')));
     await first.restart();
     await world.untilEqual();

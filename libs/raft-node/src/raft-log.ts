@@ -34,11 +34,11 @@ export interface RaftLogParts {
   readonly onWarning: (message: string) => void;
 }
 
-/** A member of a Raft group, whether it has one member or five. */
+/** One member of a Raft group of any size, including a single node. */
 export class RaftLog<Result> implements ReplicatedLog<Result> {
   readonly identity: LogIdentity;
   readonly member: MemberId;
-  /** The handlers for messages and requests of the other members. */
+  /** Handlers for messages and requests from the other members. */
   readonly handlers: TransportHandlers;
   private readonly view = new LeaderView();
   private phase: 'opened' | 'serving' | 'stopping' | 'ended' = 'opened';
@@ -54,7 +54,7 @@ export class RaftLog<Result> implements ReplicatedLog<Result> {
   }
 
   async start(consumer: LogConsumer<Result>): Promise<void> {
-    if (this.phase !== 'opened' || this.running !== undefined) throw stoppedError('The log was started before.');
+    if (this.phase !== 'opened' || this.running !== undefined) throw stoppedError('The log has already been started.');
     const { view, member, parts } = this;
     const { log, limits, timing, clock, random, link, snapshotsDirectory, observeWrite, onWarning: warn } = parts;
     const fail = (error: unknown): void => this.fail(error);
@@ -114,7 +114,8 @@ export class RaftLog<Result> implements ReplicatedLog<Result> {
   }
 
   /**
-   * Waits until all old entries are applied. The read index is beyond them, as a new leader's first entry follows them.
+   * Waits until all existing entries are applied. The read index covers them, because the new leader's no-op follows
+   * them.
    */
   private async untilReplayed(running: RunningMember<Result>): Promise<void> {
     try {
@@ -152,8 +153,8 @@ export class RaftLog<Result> implements ReplicatedLog<Result> {
   }
 
   /**
-   * Hands leadership over before this node stops, so that the cluster is not left without a leader, and finishes its
-   * running proposals.
+   * Transfers leadership before this node stops, so that the cluster is not left without a leader, and waits for
+   * pending proposals.
    */
   private async wind(running: RunningMember<Result>): Promise<void> {
     const { clock, limits } = this.parts;
@@ -178,8 +179,8 @@ export class RaftLog<Result> implements ReplicatedLog<Result> {
   private fail(error: unknown): void {
     if (this.phase === 'ended') return;
     this.fatal = this.explain(error);
-    this.end(stoppedError('The log has failed and the process is ending.'));
-    // Keeps the lock until `stop` or the end of the process, because a failed part may still be writing.
+    this.end(stoppedError('The log has failed and the process is exiting.'));
+    // Keep the lock until `stop` or process exit, because the failed component may still be writing.
     this.closed ??= this.parts.log.close().catch(() => undefined);
     this.parts.onFatal(this.fatal);
   }
@@ -188,12 +189,18 @@ export class RaftLog<Result> implements ReplicatedLog<Result> {
     const { nodeId } = this.parts.log.opened.identity;
     if (error instanceof CommitLost) {
       return new LogMismatch(
-        `The other nodes have lost what ${nodeId} knows to be committed (${error.message}): the disk of one or more of them is an old copy, or was emptied. Acknowledged writes may be on ${nodeId} alone: keep its disk. Stop the others, and put their newest disks back; if those are gone, run "config-guardian recover" on ${nodeId} (in a checkout: "npm run recover") and let the others join it anew. To give up what it alone holds, remove ${nodeId} from the cluster instead.`,
+        `The other nodes have lost entries that ${nodeId} knows to be committed (${error.message}): at least one ` +
+          `of their disks is an old copy or was wiped. Acknowledged writes may exist only on ${nodeId}, so keep ` +
+          'its disk. Stop the other nodes and put their latest disks back. If those are gone, run "config-guardian ' +
+          `recover" on ${nodeId} (in a checkout: "npm run recover") and let the others rejoin. To discard the ` +
+          `writes that only it has, remove ${nodeId} from the cluster instead.`,
       );
     }
     if (!(error instanceof EntriesLost)) return error instanceof Error ? error : new Error(String(error));
     return new LogMismatch(
-      `The log of ${nodeId} ends before what ${nodeId} has acknowledged (${error.message}): its disk is an old copy. Put the newest disk back; if it is gone, remove ${nodeId} from the cluster, and start the node with an empty DATA_DIR, an empty database, a NODE_ID that was never used and CLUSTER_JOIN.`,
+      `The log of ${nodeId} is missing entries that ${nodeId} has acknowledged (${error.message}): its disk is ` +
+        `an old copy. Put the latest disk back. If it is gone, remove ${nodeId} from the cluster, and start the ` +
+        'node with an empty DATA_DIR, an empty database, a new NODE_ID and CLUSTER_JOIN.',
     );
   }
 }

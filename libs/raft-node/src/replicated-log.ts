@@ -2,50 +2,53 @@ import type { Configuration, MembershipChange, ProgressState, RefusalReason } fr
 import type { StateSnapshots } from './state-snapshots';
 
 /**
- * The interface between the service and consensus. A group of one keeps the same promises as a cluster of five, so the
- * service has one code path.
+ * The interface between the service and consensus. A single node gives the same guarantees as a cluster of five, so the
+ * service has only one code path.
  */
 
 /**
- * One committed entry. Indexes begin after the log's start index and have no gaps. Some entries, such as a leader's
+ * A committed entry. Indexes start after the log's start index and have no gaps. Some entries, such as a leader's
  * no-op, carry no command.
  */
 export interface CommittedEntry {
   readonly index: number;
   readonly term: number;
   /**
-   * Milliseconds since the epoch, by the leader's clock; 0 for an entry without a command. A new leader may write an
-   * earlier time than the one before, so the consumer uses the later of this and the last time.
+   * Milliseconds since the epoch on the leader's clock, or 0 for an entry without a command. A new leader's clock may
+   * be behind its predecessor's, so the consumer uses the later of this and the previous timestamp.
    */
   readonly at: number;
-  /** The proposed bytes, exactly as they were proposed; null for an entry that carries no command. */
+  /** The bytes exactly as they were proposed. Null for an entry without a command. */
   readonly data: Uint8Array | null;
-  /** JSON of the core's Configuration that holds from here on; null for an entry that changes none. */
+  /** The JSON of the core's Configuration that takes effect at this entry. Null if the entry does not change it. */
   readonly membership?: string | null;
 }
 
-/** Applies the log. Pure and synchronous. It gets each entry once in the life of a process, in the order of indexes. */
+/**
+ * The state machine that applies the log. It must be deterministic and synchronous. It receives each entry once per
+ * process lifetime, in index order.
+ */
 export interface LogConsumer<Result> {
   /** The last index that this consumer has applied. The log replays the entries after it. */
   readonly appliedIndex: number;
-  /** The newest `CommittedEntry.membership` up to `appliedIndex`; '' when there was none. */
+  /** The latest `CommittedEntry.membership` up to `appliedIndex`, or an empty string if there was none. */
   readonly membership: string;
   /**
-   * How to send the state to a member that needs older entries than the log has. Without it, this node neither sends
-   * nor receives snapshots.
+   * Transfers the state to a member that needs compacted entries. If unset, this node neither sends nor receives
+   * snapshots.
    */
   readonly snapshots?: StateSnapshots;
   /**
-   * Called with a long entry one turn of the event loop before `apply`, for work that depends on the entry alone.
-   * `apply` then gets the same object, or never gets the entry.
+   * Called with a large entry one event loop turn before `apply`, for work that depends only on the entry. `apply` then
+   * receives the same object, if it receives the entry at all.
    */
   prepare?(entry: CommittedEntry): void;
   /**
-   * Takes the next committed entries. One result per entry, in order. A throw means that this node's state can no
-   * longer be trusted: the log stops and the process is told to exit.
+   * Applies the next committed entries and returns one result per entry, in order. If it throws, this node's state can
+   * no longer be trusted: the log stops and the process is told to exit.
    */
   apply(entries: readonly CommittedEntry[]): readonly Result[];
-  /** Resolves at once while there is room; otherwise when the consumer can take more (back-pressure). */
+  /** Applies backpressure: resolves when the consumer can accept more entries. */
   ready(): Promise<void>;
 }
 
@@ -56,23 +59,26 @@ export interface Proposed<Result> {
 }
 
 export interface WaitOptions {
-  /** When the caller stops waiting, on the clock of `performance.now()`. Without it: ten seconds from now. */
+  /** The deadline, on the `performance.now()` clock. Defaults to ten seconds from now. */
   readonly deadlineMs?: number;
 }
 
 export type LogRole = 'leader' | 'follower' | 'candidate' | 'learner';
 
-/** One member of the current configuration. What only a leader knows is null on other nodes. */
+/** A member of the current configuration. Fields that only the leader knows are null on other nodes. */
 export interface LogMember {
   readonly nodeId: string;
-  /** The node with its incarnation, as the configuration names it. */
+  /** The member ID (node ID and incarnation), as it appears in the configuration. */
   readonly member: string;
   readonly role: 'voter' | 'learner';
   /** Everything up to this index is known to be on the member's disk. */
   readonly matchIndex: number | null;
-  /** Entries that the member is not known to have. Until it has answered a new leader, those since the election. */
+  /**
+   * The number of entries that the member is not known to have. Until it responds to a new leader, this counts the
+   * entries since the election.
+   */
   readonly missingEntries: number | null;
-  /** Milliseconds since this node last heard from the member; 0 for itself. */
+  /** Milliseconds since this node last heard from the member. 0 for this node itself. */
   readonly lastContactMs: number | null;
   readonly state: ProgressState | null;
 }
@@ -87,12 +93,10 @@ export interface LogStatus {
   readonly lastIndex: number;
   readonly commitIndex: number;
   readonly appliedIndex: number;
-  /**
-   * The index of a snapshot whose installation is not finished. A consumer at exactly this index belongs to the log.
-   */
+  /** The index of a snapshot whose installation has not finished. A consumer at exactly this index matches the log. */
   readonly installingIndex: number | null;
   readonly pendingProposals: number;
-  /** How often this node was elected since its start because there was no leader, and not because one handed over. */
+  /** How many times since startup this node was elected because there was no leader, rather than through a transfer. */
   readonly takeovers: number;
   readonly voters: readonly string[];
   readonly learners: readonly string[];
@@ -108,8 +112,8 @@ export interface Leadership {
 }
 
 /**
- * Why a request was not served. Nothing was written unless the code is `outcome-unknown`. `refused`: the membership or
- * leadership cannot be changed, for the `reason` of the error.
+ * Why a request failed. Nothing was written unless the code is `outcome-unknown`. `refused` means that a membership or
+ * leadership change is not allowed; see the error's `reason`.
  */
 export type LogErrorCode = 'no-leader' | 'overloaded' | 'stopped' | 'outcome-unknown' | 'too-large' | 'refused';
 
@@ -126,33 +130,35 @@ export class LogError extends Error {
 
 export interface ReplicatedLog<Result> {
   /**
-   * Replays the entries that the consumer has not seen, then serves requests. In a group of one, resolves when the
-   * whole log is applied. In a cluster it resolves earlier, because the other members have to say what is committed.
+   * Replays the entries that the consumer has not applied, then serves requests. On a single node, resolves when the
+   * whole log is applied. In a cluster it resolves earlier, because only the other members can tell what is committed.
    */
   start(consumer: LogConsumer<Result>): Promise<void>;
   /**
-   * Appends the bytes to the leader's log, whichever node leads. Resolves with the index and the consumer's result when
-   * a majority has them on disk and this node's consumer has applied them. A lost or unanswered attempt is repeated
-   * until the deadline, so the bytes may be applied twice: the consumer has to recognize them by an id of its own.
-   * Rejects with a LogError.
+   * Appends the bytes to the leader's log, whichever node is the leader. Resolves with the index and the consumer's
+   * result once a quorum has the entry on disk and this node's consumer has applied it. A lost or unacknowledged
+   * attempt is retried until the deadline, so the bytes may be applied twice: the consumer must deduplicate them by its
+   * own ID. Rejects with a LogError.
    */
   propose(data: Uint8Array, options?: WaitOptions): Promise<Proposed<Result>>;
   /**
-   * How many milliseconds reads should wait after a `readIndex` has ended, so that more of them share the next one.
-   * Above 0 if a read barrier is expensive and the load is high.
+   * How many milliseconds reads should wait after a `readIndex` finishes, so that more of them share the next one.
+   * Greater than 0 only if read barriers are expensive and load is high.
    */
   readonly gatherMs?: number;
-  /** The linearizable read barrier: resolves with an index that every earlier acknowledged write is at or below. */
+  /** The linearizable read barrier. Resolves with an index that covers every previously acknowledged write. */
   readIndex(options?: WaitOptions): Promise<number>;
-  /** Resolves when the leader has applied the change (a joint one: when it has left the joint configuration). */
+  /** Resolves when the leader has applied the change or, for a joint change, has left the joint configuration. */
   changeMembership(change: MembershipChange, options?: WaitOptions): Promise<void>;
-  /** Resolves when another node leads: the named one, or the voter that is furthest along. */
+  /** Resolves when another node is the leader: the specified one, or the most up-to-date voter. */
   transferLeadership(to: string | null, options?: WaitOptions): Promise<void>;
-  /** Calls the listener for every change of leader or term from now on. A listener must not throw. */
+  /** Calls the listener for every later change of leader or term. The listener must not throw. */
   onLeadership(listener: (now: Leadership) => void): void;
-  /** A synchronous database commit covers everything up to this index, so the log may delete old entries. */
+  /** Reports that a synchronous database commit covers everything up to this index, so the log may be compacted. */
   release(index: number): void;
   status(): LogStatus;
-  /** Hands leadership over if possible, finishes running proposals, then closes. Later ones reject with `stopped`. */
+  /**
+   * Transfers leadership if possible, finishes pending proposals, then closes. Later proposals reject with `stopped`.
+   */
   stop(): Promise<void>;
 }

@@ -8,15 +8,19 @@ export interface HistoryPart {
   readonly next: string | null;
 }
 
-/** Carries the state from one node to another. The owner of state and database implements it. */
+/** Transfers the state between nodes. Implemented by the owner of the state and the database. */
 export interface StateSnapshots {
-  /** Writes the current tables of the database into files in `directory`. Resolves with the position of their state. */
+  /** Writes the database's current tables to files in `directory`. Resolves with the position of their state. */
   take(directory: string): Promise<SnapshotPosition>;
-  /** A part of the history with `after` < index <= `upTo`. The first `cursor` is null, and so is the last `next`. */
+  /**
+   * Returns one part of the history with `after` < index <= `upTo`. Start with a null `cursor`; `next` is null on the
+   * last part.
+   */
   history(after: number, upTo: number, cursor: string | null): Promise<HistoryPart>;
   /**
-   * Replaces state and database by the content of `directory`: the files of `take`, and all chunks of the history in
-   * `history`. The database changes in one transaction with a synchronous commit, then the state in one step.
+   * Replaces the state and the database with the contents of `directory`: the files from `take`, plus all history
+   * chunks in the file `history`. The database changes in one synchronously committed transaction, and the state is
+   * then swapped atomically.
    */
   install(directory: string, snapshot: SnapshotPosition & { readonly membership: string }): Promise<void>;
 }

@@ -1,4 +1,4 @@
-/** Disks for tests. They are imported from `@config-guardian/raft-node/testing`, never by product code. */
+/** File systems for tests, imported from `@config-guardian/raft-node/testing`. Product code must not import them. */
 export { SimulatedDisk } from './disk/simulated-disk';
 export type { SimulatedDiskOptions } from './disk/simulated-disk';
 export { StallableFileSystem } from './disk/stallable-file-system';

@@ -2,7 +2,7 @@ import { setImmediate as turn } from 'node:timers/promises';
 import { Watermark } from './watermark';
 
 describe('Watermark', () => {
-  it('resolves those whose value is there, and no others', async () => {
+  it('resolves only the waiters whose value has been reached', async () => {
     const mark = new Watermark(3);
     const reached: number[] = [];
     for (const value of [7, 5, 9, 5]) void mark.untilReached(value)?.then(() => reached.push(value));
@@ -18,7 +18,7 @@ describe('Watermark', () => {
     expect(mark.waiting).toBe(0);
   });
 
-  it('forgets who waits no more', async () => {
+  it('removes a cancelled waiter', async () => {
     const mark = new Watermark();
     const [one, two] = [mark.untilReached(5)!, mark.untilReached(5)!];
     mark.forget(one);

@@ -5,16 +5,16 @@ interface Waiter {
   readonly reject: (reason: unknown) => void;
 }
 
-/** Callers that wait until an index is reached. */
+/** A set of callers that are each waiting for an index to be reached. */
 export class IndexWaiters {
-  /** The lowest index first. */
+  /** Sorted by index, lowest first. */
   private readonly waiters: Waiter[] = [];
 
   get size(): number {
     return this.waiters.length;
   }
 
-  /** Rejects with the signal's reason if it aborts first. */
+  /** Resolves when the index is reached. Rejects with the signal's reason if it aborts first. */
   wait(index: number, signal?: AbortSignal): Promise<void> {
     let settle!: Pick<Waiter, 'resolve' | 'reject'>;
     const promise = new Promise<void>((resolve, reject) => (settle = { resolve, reject }));
@@ -32,7 +32,7 @@ export class IndexWaiters {
     for (const { reject } of this.waiters.splice(0)) reject(reason);
   }
 
-  /** Removes a caller that no longer waits for the promise of `wait`. */
+  /** Removes the waiter for a promise returned by `wait`. */
   forget(promise: Promise<void>): void {
     const place = this.waiters.findIndex((waiter) => waiter.promise === promise);
     if (place >= 0) this.waiters.splice(place, 1);
@@ -50,7 +50,7 @@ export class IndexWaiters {
   }
 }
 
-/** An index that only rises, and callers that wait until it reaches a value. */
+/** A monotonically increasing index that callers can wait on. */
 export class Watermark {
   private readonly waiters = new IndexWaiters();
   private current: number;
@@ -74,17 +74,17 @@ export class Watermark {
     this.waiters.resolveUpTo(value);
   }
 
-  /** Undefined if the index has reached the value already. */
+  /** Resolves when the index reaches `value`. Returns undefined if it already has. */
   untilReached(value: number): Promise<void> | undefined {
     return value <= this.current ? undefined : this.waiters.wait(value);
   }
 
-  /** Removes a caller that no longer waits for the promise of `untilReached`. */
+  /** Removes the waiter for a promise returned by `untilReached`. */
   forget(promise: Promise<void>): void {
     this.waiters.forget(promise);
   }
 
-  /** Rejects all waiting callers, because the index will not rise any more. */
+  /** Rejects all waiters, because the index will not increase any more. */
   end(reason: unknown): void {
     this.waiters.fail(reason);
   }

@@ -1,7 +1,7 @@
 import type { KeyObject } from 'node:crypto';
 import { generateKeyPairSync, randomBytes, sign } from 'node:crypto';
 
-/** X.509 certificates for tests, made with nothing but Node: DER is tag, length, content (ITU-T X.690). */
+/** Builds X.509 certificates for tests using only Node. A DER value is a tag, a length and content (ITU-T X.690). */
 function der(tag: number, ...parts: readonly Buffer[]): Buffer {
   const content = Buffer.concat(parts);
   const length = content.length;
@@ -58,13 +58,13 @@ function certificate(
     .join('\n')}\n-----END CERTIFICATE-----\n`;
 }
 
-/** A certificate authority; `issue` gives what a transport takes. */
+/** Creates a CA. `issue` returns the TLS options for a transport. */
 export function anAuthority(name: string) {
   const authority = generateKeyPairSync('ec', { namedCurve: 'P-256' });
   const issuer = { name, key: authority.privateKey };
   const { publicKey } = authority;
   const ca = certificate({ name, publicKey }, issuer, [extension(BASIC_CONSTRAINTS!, true, sequence(TRUE))]);
-  /** When it begins and when it expires, such as 20201231235959Z. */
+  /** `time` sets the validity period, in a format such as 20201231235959Z. */
   const issue = (host: string, time: Pick<Subject, 'from' | 'until'> = {}) => {
     const own = generateKeyPairSync('ec', { namedCurve: 'P-256' });
     const address = host.split('.').map(Number);

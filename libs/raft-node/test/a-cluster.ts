@@ -14,13 +14,16 @@ import { SimulatedNetwork } from './simulated-network';
 import { VirtualClock } from './virtual-clock';
 
 export type NodeOptions = Partial<Pick<RaftLogOptions, 'limits' | 'timing'>> & {
-  /** Where each node keeps its snapshots, in a directory of its own. */
+  /** The parent directory of each node's snapshot directory. */
   readonly snapshotsIn?: string;
-  /** The index that the first entry of a log follows that does not exist yet. */
+  /** The index before the first entry of a newly created log. */
   readonly startIndex?: number;
 };
 
-/** One node of a cluster in virtual time: its disk survives its lives, its consumer stands for a database that keeps everything. */
+/**
+ * One node of a cluster in virtual time. Its disk survives restarts, and its consumer acts as a database that never
+ * loses anything.
+ */
 export class ClusterNode {
   readonly disk: SimulatedDisk;
   readonly fileSystem: StallableFileSystem;
@@ -86,7 +89,7 @@ export class ClusterNode {
     await this.world.clock.settled(this.log.start(this.consumer));
   }
 
-  /** The process dies at once; with power, what was not synced goes too. */
+  /** Kills the process immediately. With `power`, unsynced writes are lost too. */
   async crash(how: 'kill' | 'power' = 'kill'): Promise<void> {
     this.world.network.detach(this.nodeId);
     if (how === 'kill') this.disk.kill();
@@ -95,7 +98,7 @@ export class ClusterNode {
     await this.world.clock.advance(20);
   }
 
-  /** Comes back with what its database had. */
+  /** Restarts the node with the state that its database had. */
   restart(options: NodeOptions = {}): Promise<void> {
     const old = this.consumer;
     this.consumer = new RecordingConsumer(old.appliedIndex, old.membership);
@@ -135,7 +138,7 @@ export class Cluster {
     return leaders.sort((a, b) => b.log.status().term - a.log.status().term)[0];
   }
 
-  /** The leader that a majority of all nodes knows. */
+  /** Waits for a leader that a majority of the nodes recognizes. */
   async untilLed(): Promise<ClusterNode> {
     await this.clock.until('a leader is known', () => {
       const { leader } = this;
@@ -151,7 +154,7 @@ export class Cluster {
   }
 
   async untilEqual(nodes = this.nodes): Promise<void> {
-    await this.clock.until('all stand at the same index', () => {
+    await this.clock.until('all nodes have applied the same index', () => {
       const indexes = nodes.map((node) => node.consumer.appliedIndex);
       const last = Math.max(...nodes.map((node) => node.log.status().lastIndex));
       return indexes.every((index) => index === last);
@@ -179,7 +182,7 @@ export function timesApplied(node: ClusterNode, command: string): number {
   return node.consumer.commands.filter((each) => each === command).length;
 }
 
-/** A group of one. */
+/** Creates a single-node cluster. */
 export async function aNode(options: NodeOptions = {}): Promise<ClusterNode> {
   return (await aCluster(1, options)).nodes[0]!;
 }

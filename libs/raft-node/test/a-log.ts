@@ -48,12 +48,12 @@ export function aTemporaryDirectory(): { readonly directory: string; remove(): v
   return { directory: join(parent, 'log'), remove: () => rmSync(parent, { recursive: true, force: true }) };
 }
 
-/** Each disk that a log can stand on. */
+/** The file systems that the log is tested on. */
 export const DISKS: readonly (readonly [
   string,
   () => { fileSystem: FileSystem; directory: string; remove(): void },
 ])[] = [
-  ['the operating system', () => ({ fileSystem: new RealFileSystem(), ...aTemporaryDirectory() })],
+  ['the real file system', () => ({ fileSystem: new RealFileSystem(), ...aTemporaryDirectory() })],
   [
     'a simulated disk',
     () => ({ fileSystem: new SimulatedDisk({ seed: 1 }), directory: DIRECTORY, remove: () => undefined }),

@@ -2,12 +2,12 @@ import type { Server, Socket } from 'node:net';
 import { connect, createServer } from 'node:net';
 import { parseAddress } from '../src/transport/address';
 
-/** One connection through a tap: what the dialler has sent, and what may be done to it. */
+/** One connection through a Tap. Records the traffic and lets a test tamper with it. */
 export class TappedConnection {
   readonly fromDialler: Buffer[] = [];
   readonly fromAcceptor: Buffer[] = [];
   private held: (() => void)[] | null = null;
-  /** Changes what the dialler sends; null swallows it. */
+  /** Transforms what the dialler sends. Returning null drops the chunk. */
   change: (chunk: Buffer) => Buffer | null = (chunk) => chunk;
 
   constructor(
@@ -32,7 +32,7 @@ export class TappedConnection {
     }
   }
 
-  /** From now on nothing comes through, and nobody is told. */
+  /** Silently stops forwarding data until `release`. */
   hold(): void {
     this.held = [];
     this.dialler.pause();
@@ -53,7 +53,7 @@ export class TappedConnection {
   }
 }
 
-/** Stands between two transports, as whoever owns the network does. */
+/** A TCP proxy between two transports that acts as a man in the middle. */
 export class Tap {
   readonly connections: TappedConnection[] = [];
   private readonly server: Server;

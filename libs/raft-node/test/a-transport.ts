@@ -26,7 +26,7 @@ export function anAppend(from: string, to: string, index: number, bytes = 16): A
   return { type: 'append', ...members, term: 3, prevIndex: index, prevTerm: 2, commit: index, entries };
 }
 
-/** A transport on the loopback interface, and everything that it was told. */
+/** A transport on the loopback interface that records everything it receives. */
 export class TransportUnderTest {
   readonly messages: Message[] = [];
   readonly senders: PeerIdentity[] = [];
@@ -58,7 +58,7 @@ export class TransportUnderTest {
     return this.transport.stats().refused;
   }
 
-  /** The index before the entries of each append that arrived. */
+  /** The `prevIndex` of each received append. */
   get indexes(): number[] {
     return this.messages.map((message) => (message as AppendMessage).prevIndex);
   }
@@ -88,7 +88,7 @@ export class TransportUnderTest {
     this.transport.send(anAppend(this.nodeId, to, index, bytes));
   }
 
-  /** Resolves when messages get through: what is sent before there is a connection is dropped. */
+  /** Resolves once messages get through. Messages sent before the connection is up are dropped. */
   async firstMessageTo(other: TransportUnderTest): Promise<void> {
     const before = other.probes;
     const [from, to] = [this.nodeId, other.nodeId].map((nodeId) => memberId(nodeId, `${nodeId}-1`)) as [string, string];
@@ -102,7 +102,7 @@ export class TransportUnderTest {
 
 const started: { close(): Promise<void> }[] = [];
 
-/** Closed at the end of the test. */
+/** Starts a transport that is closed at the end of the test. */
 export async function aTransport(
   nodeId: string,
   options: Partial<TcpTransportOptions> = {},
@@ -112,7 +112,7 @@ export async function aTransport(
   return node.start();
 }
 
-/** Two that have connected, each to the other. */
+/** Starts two transports that are connected to each other. */
 export async function twoTransports(limits = {}) {
   const [one, two] = [await aTransport('node-1', { limits }), await aTransport('node-2', { limits })];
   one.reach(two);

@@ -4,7 +4,10 @@ import { transformFileSync } from '@swc/core';
 
 const LIBRARIES = join(__dirname, '..', '..');
 
-/** The library as the build makes it: a worker thread and a child process cannot go through the test runner's transform. */
+/**
+ * Compiles the library as the build does, because worker threads and child processes bypass the test runner's
+ * transform.
+ */
 export function compileSources(target: string): string {
   for (const library of ['raft', 'raft-node']) compile(join(LIBRARIES, library, 'src'), join(target, library, 'src'));
   return join(target, 'raft-node', 'src', 'index.js');

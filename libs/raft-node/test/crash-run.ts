@@ -8,9 +8,12 @@ const OPTIONS = { segmentBytes: 4096, frameBytes: 900 };
 
 type Step = LogEntry | HardState | { readonly installed: number; readonly term: number };
 
-/** What a log must hold, moved record by record: a recovered log has to equal it after some record not before the last acknowledged one. */
+/**
+ * A model of the log's expected contents, advanced record by record. A recovered log must match it at or after the last
+ * acknowledged record.
+ */
 class Model {
-  /** Nothing up to here is in the log any more: a snapshot was installed. */
+  /** Entries up to this index have been replaced by an installed snapshot. */
   floor = 0;
   entries: LogEntry[] = [];
   hardState: HardState = { term: 0, vote: null };
@@ -25,7 +28,7 @@ class Model {
     else this.hardState = record;
   }
 
-  /** undefined when the log holds exactly this, from the first index that may be left. */
+  /** Describes how the log differs from the model, ignoring compacted entries. Returns undefined if they match. */
   difference(log: WriteAheadLog, cut: number): string | undefined {
     if (log.firstIndex > Math.max(cut, this.floor) + 1)
       return `entries up to ${log.firstIndex - 1} are gone, only those to ${cut} were released`;
@@ -54,9 +57,9 @@ export interface CrashRun {
 }
 
 /**
- * One random life of a log over a simulated disk: appends, overwrites, votes, syncs, cuts, and crashes at any operation,
- * by loss of power, by kill and by a failed sync. Checks at every start that what was acknowledged is there, and that
- * the rest is a prefix of what was under way.
+ * Runs a random workload on a log with a simulated disk: appends, overwrites, votes, syncs and compactions, with
+ * crashes (power loss, kill or failed sync) at any operation. After each restart, checks that everything acknowledged
+ * is present and that the rest is a prefix of the unsynced writes.
  */
 export function crashRun(seed: number, steps: number, ignoreSyncs = false): CrashRun {
   const random = seededRandom(seed * 7919 + 1);
@@ -86,7 +89,7 @@ export function crashRun(seed: number, steps: number, ignoreSyncs = false): Cras
     underway = [];
   };
   const release = (): void => {
-    // As Raft does: what is released is committed, and what is committed is never overwritten.
+    // As in Raft, only committed entries are compacted, and committed entries are never overwritten.
     const firstUnderway = underway.reduce(
       (least, record) => ('index' in record ? Math.min(least, record.index) : least),
       Infinity,
@@ -108,7 +111,7 @@ export function crashRun(seed: number, steps: number, ignoreSyncs = false): Cras
     if (random() < 0.7) disk.losePower();
     else disk.kill();
     try {
-      // A recovery can be cut short as well, and the next one has to cope with what it left.
+      // Recovery can crash too, and the next recovery must cope with what it left behind.
       if (random() < 0.2) {
         disk.dieAfter(below(4));
         try {
@@ -121,7 +124,7 @@ export function crashRun(seed: number, steps: number, ignoreSyncs = false): Cras
       }
       log = WriteAheadLog.open(disk, DIRECTORY, options);
     } catch (error) {
-      return `it does not start: ${String(error)}`;
+      return `the log does not open: ${String(error)}`;
     }
     tornTails += log.tornBytes > 0 ? 1 : 0;
     let difference = model.difference(log, cut);

@@ -13,14 +13,14 @@ interface Kept {
 }
 
 /**
- * Snapshots of a recording consumer: the position and an amount of ballast in two files, the entries themselves as
- * history, a few at a time. Each step can be made to fail, or to die.
+ * Snapshots of a RecordingConsumer. The position and some filler bytes go in two files, and the entries are served as
+ * history, a few at a time. Each step can be made to fail or hang.
  */
 export class FileSnapshots implements StateSnapshots {
   taken = 0;
   installs: SnapshotPosition[] = [];
   historyRequests: (string | null)[] = [];
-  /** Entries in one part of the history. */
+  /** The number of entries per history part. */
   part = 5;
   beforeTake: () => Promise<void> = () => Promise.resolve();
   beforeInstall: () => Promise<void> = () => Promise.resolve();

@@ -1,6 +1,6 @@
 type Callback = (...values: unknown[]) => void;
 
-/** Counts the timers that are set from now on and neither ran out nor were cleared. */
+/** Counts the timers that are set from now on and have neither fired nor been cleared. */
 export function countOpenTimers(): { readonly size: number; stop(): void } {
   const open = new Set<unknown>();
   const { setTimeout: timeout, setInterval: interval, clearTimeout: clear, clearInterval: clearOther } = globalThis;

@@ -1,7 +1,7 @@
 import type { CommittedEntry, LogConsumer } from '../src/replicated-log';
 import type { StateSnapshots } from '../src/state-snapshots';
 
-/** A consumer that keeps what it was given, in place of the state machine. */
+/** A fake state machine that records the entries it receives. */
 export class RecordingConsumer implements LogConsumer<string> {
   entries: CommittedEntry[] = [];
   readonly batches: number[] = [];
@@ -49,7 +49,7 @@ export class RecordingConsumer implements LogConsumer<string> {
     return this.entries.flatMap(({ data }) => (data === null ? [] : [Buffer.from(data).toString()]));
   }
 
-  /** The stamps of commands. */
+  /** The timestamps of the applied commands. */
   get times(): number[] {
     return this.entries.flatMap(({ at, data }) => (data === null ? [] : [at]));
   }

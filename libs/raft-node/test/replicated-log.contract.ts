@@ -11,10 +11,10 @@ export interface LogMember {
   readonly fatal: readonly Error[];
 }
 
-/** Several members of one log, in the time that they live in. */
+/** Several members of one log, with their real or virtual clock. */
 export interface LogWorld {
   readonly members: readonly LogMember[];
-  /** Lets time pass until the promise has settled. */
+  /** Advances time until the promise settles. */
   settled<T>(promise: Promise<T>): Promise<T>;
   until(what: string, isSo: () => boolean): Promise<unknown>;
   close(): Promise<void>;
@@ -22,9 +22,9 @@ export interface LogWorld {
 
 const three = [0, 1, 2] as const;
 
-/** What everything above the port relies on, whatever keeps the log. */
+/** The contract that every ReplicatedLog implementation must meet. */
 export function describeReplicatedLog(name: string, aWorld: (count: number) => Promise<LogWorld>): void {
-  describe(`the promises of a replicated log: ${name}`, () => {
+  describe(`ReplicatedLog contract: ${name}`, () => {
     let world: LogWorld;
     beforeAll(async () => (world = await aWorld(three.length)));
     afterAll(() => world.close());
@@ -32,12 +32,12 @@ export function describeReplicatedLog(name: string, aWorld: (count: number) => P
     const member = (at: number): LogMember => world.members[at % world.members.length] as LogMember;
     const propose = (at: number, text: string) => world.settled(member(at).log.propose(bytes(text)));
     const untilEqual = (): Promise<unknown> =>
-      world.until('all have applied the same', () => {
+      world.until('all members have applied the same index', () => {
         const indexes = world.members.map(({ consumer }) => consumer.appliedIndex);
         return indexes.every((index) => index === indexes[0]);
       });
 
-    it('gives a proposal on any member an index, and what that member made of it', async () => {
+    it("resolves a proposal on any member with its index and that member's result", async () => {
       for (const at of three) {
         const { index, term, result } = await propose(at, `from ${at}`);
         const entry = member(at).consumer.entries.find((one) => one.index === index);
@@ -46,7 +46,7 @@ export function describeReplicatedLog(name: string, aWorld: (count: number) => P
       }
     });
 
-    it('gives every member the same entries in the same order, without gaps, with times that never go back', async () => {
+    it('delivers the same entries to every member in order, without gaps and with non-decreasing timestamps', async () => {
       const texts = Array.from({ length: 300 }, (_, n) => `together ${n}`);
       await world.settled(Promise.all(texts.map((text, n) => member(n).log.propose(bytes(text)))));
       await untilEqual();
@@ -58,13 +58,13 @@ export function describeReplicatedLog(name: string, aWorld: (count: number) => P
       expect(one?.times).toEqual([...(one?.times ?? [])].sort((a, b) => a - b));
     });
 
-    it('keeps the order in which one member proposes', async () => {
+    it("preserves the order of one member's proposals", async () => {
       const texts = Array.from({ length: 50 }, (_, n) => `in order ${n}`);
       await world.settled(Promise.all(texts.map((text) => member(1).log.propose(bytes(text)))));
       expect(member(1).consumer.commands.filter((text) => text.startsWith('in order'))).toEqual(texts);
     });
 
-    it('gives back any bytes as they were', async () => {
+    it('round-trips arbitrary bytes', async () => {
       const all = Buffer.from(Array.from({ length: 1024 }, (_, n) => n % 256));
       const { index } = await world.settled(member(0).log.propose(all));
       await untilEqual();
@@ -74,7 +74,7 @@ export function describeReplicatedLog(name: string, aWorld: (count: number) => P
       }
     });
 
-    it('confirms reads with an index that every write acknowledged before is at or below', async () => {
+    it('returns a read index that covers every previously acknowledged write', async () => {
       for (const at of three) {
         const { index } = await propose(at, 'before a read');
         for (const reader of world.members)
@@ -82,13 +82,13 @@ export function describeReplicatedLog(name: string, aWorld: (count: number) => P
       }
     });
 
-    it('refuses what is too large, and takes what comes after it', async () => {
+    it('rejects an oversized proposal and accepts later ones', async () => {
       const refused = member(2).log.propose(Buffer.alloc(5 * 1024 ** 2 + 1));
       await expect(refused).rejects.toMatchObject({ name: 'LogError', code: 'too-large' });
       await expect(propose(2, 'small')).resolves.toMatchObject({ result: expect.any(String) });
     });
 
-    it('applies nothing while the consumer has no room', async () => {
+    it('applies nothing while the consumer applies backpressure', async () => {
       const { consumer, log } = member(1);
       consumer.close();
       const before = consumer.appliedIndex;
@@ -99,31 +99,33 @@ export function describeReplicatedLog(name: string, aWorld: (count: number) => P
       expect((await world.settled(proposed)).index).toBeGreaterThan(before);
     });
 
-    it('has one leader, who can hand over, and tells of it', async () => {
+    it('has one leader, transfers leadership, and notifies listeners', async () => {
       const leaders = () => world.members.filter(({ log }) => log.status().role === 'leader');
-      await world.until('one leads', () => leaders().length === 1);
+      await world.until('there is one leader', () => leaders().length === 1);
       const [leader] = leaders();
       const next = world.members.find((one) => one !== leader);
       const told: Leadership[] = [];
       next?.log.onLeadership((now) => told.push(now));
       await world.settled(leader?.log.transferLeadership(next?.nodeId ?? '') ?? Promise.resolve());
-      await world.until('the other leads', () => leaders()[0] === next && leaders().length === 1);
+      await world.until('the target is the leader', () => leaders()[0] === next && leaders().length === 1);
       expect(told.at(-1)).toMatchObject({ leads: true, leaderId: next?.nodeId });
       expect([leader, next].map((one) => one?.log.status().takeovers)).toEqual([1, 0]);
-      await world.until('all know', () => world.members.every(({ log }) => log.status().leaderId === next?.nodeId));
+      await world.until('all members know the leader', () =>
+        world.members.every(({ log }) => log.status().leaderId === next?.nodeId),
+      );
     });
 
-    it('fails for good when the consumer throws, and nowhere else', async () => {
+    it('halts permanently when its consumer throws, without affecting other members', async () => {
       const { consumer, log, fatal } = member(2);
       consumer.throwAt = consumer.appliedIndex + 1;
       await propose(0, 'cannot be applied');
-      await world.until('it has failed', () => fatal.length > 0);
+      await world.until('the member has halted', () => fatal.length > 0);
       expect(fatal).toHaveLength(1);
       await expect(world.settled(log.propose(bytes('x')))).rejects.toMatchObject({ code: 'stopped' });
-      await expect(propose(0, 'the others go on')).resolves.toMatchObject({ result: expect.any(String) });
+      await expect(propose(0, 'the others continue')).resolves.toMatchObject({ result: expect.any(String) });
     });
 
-    it('takes nothing more once it is stopped', async () => {
+    it('rejects all requests once stopped', async () => {
       const { log } = member(1);
       await world.settled(log.stop());
       for (const asked of [log.propose(bytes('late')), log.readIndex()])

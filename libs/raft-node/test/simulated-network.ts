@@ -6,15 +6,15 @@ import type { VirtualClock } from './virtual-clock';
 
 const DELAY_MS = 1;
 
-/** Nodes in one process, in virtual time: links that can be cut in either direction, and requests that get lost. */
+/** An in-process network in virtual time. Links can be cut in either direction, and requests can be dropped. */
 export class SimulatedNetwork {
   private readonly nodes = new Map<string, { identity: PeerIdentity; handlers: TransportHandlers }>();
   private readonly cuts = new Set<string>();
-  /** How often each node died: what an earlier life still sends is heard by nobody. */
+  /** How many times each node has crashed. Anything that an earlier process still sends is dropped. */
   private readonly deaths = new Map<string, number>();
-  /** Asked for each request and each message; true swallows it. */
+  /** Called for each request and message. Returning true drops it. */
   swallows: (from: string, to: string, what: string) => boolean = () => false;
-  /** Counted by method, and messages by type. */
+  /** Counts of requests by method and of messages by type. */
   readonly sent: Record<string, number> = {};
 
   constructor(private readonly clock: VirtualClock) {}
@@ -78,10 +78,10 @@ export class SimulatedNetwork {
     { timeoutMs }: RequestOptions,
   ): Promise<Uint8Array> {
     this.count(method);
-    // What a real connection carries is bytes of its own.
+    // Copy the body, as a real connection would.
     const copy = Uint8Array.from(body);
     return new Promise((resolve, reject) => {
-      const late = this.clock.after(timeoutMs, () => reject(new PeerError('timeout', `${to} did not answer in time`)));
+      const late = this.clock.after(timeoutMs, () => reject(new PeerError('timeout', `${to} did not respond in time`)));
       const answer = (settle: () => void): void => {
         if (this.isCut(to, from.nodeId, `${method}:answer`)) return;
         this.clock.after(DELAY_MS, () => (late(), settle()));

@@ -6,16 +6,16 @@ interface Timer {
   readonly work: () => void;
 }
 
-/** Enough turns of the event loop for what a timer set off to come to rest. */
+/** Enough event loop turns for the work that a timer triggered to finish. */
 const TURNS = 6;
 
-/** Time that passes when it is told to, for all nodes of a test together. */
+/** A manually advanced clock, shared by all nodes in a test. */
 export class VirtualClock {
   private now = 1_000;
   private timers: Timer[] = [];
   private order = 0;
 
-  /** A node's clock; its wall clock can be set. */
+  /** Returns a node's clock, whose wall time can be offset. */
   of(node: { wallOffset: number }): Clock {
     return {
       wall: () => 1_700_000_000_000 + this.now + node.wallOffset,
@@ -49,16 +49,16 @@ export class VirtualClock {
     this.now = until;
   }
 
-  /** Lets time pass until the condition holds. */
+  /** Advances time until the condition holds. */
   async until(what: string, condition: () => boolean, limitMs = 30_000): Promise<void> {
     const end = this.now + limitMs;
     while (!condition()) {
-      if (this.now >= end) throw new Error(`${what}: not within ${limitMs} ms`);
+      if (this.now >= end) throw new Error(`timed out after ${limitMs} ms waiting until ${what}`);
       await this.advance(5);
     }
   }
 
-  /** Lets time pass until the promise settles. */
+  /** Advances time until the promise settles. */
   async settled<T>(promise: Promise<T>, limitMs = 30_000): Promise<T> {
     let done = false;
     promise.then(
@@ -74,7 +74,7 @@ function earlier(one: Timer, other: Timer | undefined): Timer {
   return other === undefined || one.at < other.at || (one.at === other.at && one.order < other.order) ? one : other;
 }
 
-/** However long a real disk takes, no time passes here meanwhile. */
+/** Waits for pending work, including real disk I/O, without advancing virtual time. */
 async function rest(): Promise<void> {
   for (let turn = 0; turn < TURNS; turn += 1) {
     await new Promise((resolve) => setImmediate(resolve));

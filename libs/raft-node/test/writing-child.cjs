@@ -1,4 +1,4 @@
-/* A node that proposes without pause and prints the index of every acknowledged proposal, until it is killed. */
+/* A node that proposes continuously and prints the index of every acknowledged proposal until it is killed. */
 const [library, directory, settings = '{}'] = process.argv.slice(2);
 const { loneMember, openRaftLog } = require(library);
 

@@ -4,7 +4,10 @@ import type { AppendResponse, HeartbeatResponse } from './messages';
 import type { Progress } from './progress';
 import type { RaftState } from './raft-state';
 
-/** An answer to an append. A member outside the configuration, or an earlier incarnation of one inside, has no say. */
+/**
+ * Handles an append response. Responses from outside the configuration, including earlier incarnations of a member, are
+ * ignored.
+ */
 export function onAppendResponse(raft: RaftState, message: AppendResponse): void {
   const progress = raft.progress.get(message.from);
   if (progress === undefined) return;
@@ -22,7 +25,7 @@ export function onAppendResponse(raft: RaftState, message: AppendResponse): void
 
 function onAccepted(raft: RaftState, from: MemberId, progress: Progress, index: number): void {
   const news = progress.acknowledge(index);
-  // A member answers a late message of an earlier term with (current term, 0): that is no answer to the probe.
+  // A member answers a late message from an earlier term with (current term, 0), which is not a response to the probe.
   const probed = progress.state === 'probe' && progress.match === index && progress.next - 1 === index;
   if (!news && !probed) return;
   switch (progress.state) {
@@ -33,7 +36,7 @@ function onAccepted(raft: RaftState, from: MemberId, progress: Progress, index: 
       progress.inflights.freeUpTo(index);
       break;
     case 'snapshot':
-      // Whatever brought the member here, the log can take it further; how far the snapshot reached does not matter.
+      // However the member got here, the log can catch it up from this point, regardless of the snapshot's index.
       if (progress.match + 1 >= raft.log.firstIndex()) progress.becomeReplicate();
       break;
   }
@@ -50,7 +53,7 @@ export function onHeartbeatResponse(raft: RaftState, message: HeartbeatResponse)
   raft.dirty = true;
 }
 
-/** The transferee must hold the whole log, or it could not win; then it need not wait for its timeout. */
+/** Sends TimeoutNow once the transferee has the whole log, because it could not win the election before that. */
 export function sendTimeoutNow(raft: RaftState, progress: Progress): void {
   if (raft.transferee === null || progress.match < raft.log.lastIndex()) return;
   raft.send({ type: 'timeout-now', from: raft.id, to: raft.transferee, term: raft.term });
@@ -62,8 +65,8 @@ export function reportUnreachable(raft: RaftState, member: MemberId): void {
 }
 
 /**
- * Sent: wait until the member confirms it. Failed: wait for a heartbeat, then begin again. Late news of a replaced
- * snapshot says nothing about the current one.
+ * If the snapshot was sent, wait for the member to confirm it. If it failed, wait for a heartbeat response and start
+ * again. A late report about a replaced snapshot is ignored.
  */
 export function reportSnapshot(raft: RaftState, member: MemberId, outcome: 'sent' | 'failed', index?: number): void {
   const progress = raft.progress.get(member);

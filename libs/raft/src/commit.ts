@@ -8,8 +8,8 @@ import type { RaftState } from './raft-state';
 import { replicate } from './replication';
 
 /**
- * Raises the commit index of a leader to what a quorum holds. Only an entry of the leader's own term is committed by
- * counting; earlier ones follow with it (Raft 5.4.2, figure 8).
+ * Advances the leader's commit index to the highest index stored on a quorum. Only entries from the leader's own term
+ * are committed by counting replicas; earlier entries are committed along with them (Raft 5.4.2, figure 8).
  */
 export function advanceCommit(raft: RaftState): void {
   const index = jointIndex(raft.configuration, (member) => raft.progress.get(member)?.match ?? 0);
@@ -20,18 +20,18 @@ export function advanceCommit(raft: RaftState): void {
   if (raft.history.latestIndex <= index) onConfigurationCommitted(raft);
 }
 
-/** True once this leader's no-op is committed: it then knows everything committed before it (thesis 6.4). */
+/** True once this leader's no-op is committed, at which point it knows every entry committed before it (thesis 6.4). */
 export function committedInTerm(raft: RaftState): boolean {
   return raft.role === 'leader' && raft.log.committed >= raft.leadsFrom;
 }
 
-/** Appends a leader's entries; they count for it once they are durable here. */
+/** Appends entries on the leader. Its own copy counts toward the quorum once it is durable. */
 export function appendAsLeader(raft: RaftState, entries: readonly Entry[]): void {
   raft.log.append(entries);
   raft.dirty = true;
 }
 
-/** Appends a configuration and follows it at once, its own commit included (thesis 4.1). */
+/** Appends a configuration, which takes effect immediately, even for committing that entry itself (thesis 4.1). */
 export function appendConfiguration(raft: RaftState, configuration: Configuration): number {
   const index = raft.log.lastIndex() + 1;
   const entry: Entry = { type: 'configuration', index, term: raft.term, configuration };
@@ -39,7 +39,7 @@ export function appendConfiguration(raft: RaftState, configuration: Configuratio
   raft.tookEntries([entry]);
   raft.trackConfiguration();
   if (raft.transferee !== null && !configuration.voters.includes(raft.transferee)) raft.transferee = null;
-  // Fewer voters may agree to more: earlier entries may be committed by the new majority alone.
+  // With fewer voters, the new majority may be enough to commit earlier entries.
   advanceCommit(raft);
   return index;
 }
@@ -54,7 +54,7 @@ function onConfigurationCommitted(raft: RaftState): void {
   if (!configuration.voters.includes(raft.id)) stepDownRemoved(raft);
 }
 
-/** One last append, so that a removed member knows that it was. If it is lost, the member only stays ignorant. */
+/** Sends one last append, so that removed members learn of their removal. Losing it is harmless. */
 function tellDeparting(raft: RaftState): void {
   const { log } = raft;
   for (const [to, progress] of raft.departing) {
@@ -77,8 +77,8 @@ function tellDeparting(raft: RaftState): void {
 }
 
 /**
- * A leader that the committed configuration does not contain steps down (thesis 4.2.2). It asks the voter with the
- * longest log to take over, so that nobody has to wait for an election timeout.
+ * A leader that is not in the committed configuration steps down (thesis 4.2.2). It asks the voter with the longest log
+ * to take over, to avoid waiting for an election timeout.
  */
 function stepDownRemoved(raft: RaftState): void {
   replicate(raft);

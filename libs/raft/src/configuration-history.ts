@@ -9,8 +9,8 @@ interface Placed {
 }
 
 /**
- * Every configuration the log holds, by index. A member uses the newest one as soon as it is appended, committed or not
- * (thesis 4.1); when that entry is overwritten the one before counts again.
+ * Every configuration in the log, by index. A member uses the latest one as soon as it is appended, committed or not
+ * (thesis 4.1). If that entry is overwritten, the previous configuration applies again.
  */
 export class ConfigurationHistory {
   private placed: Placed[];
@@ -27,14 +27,14 @@ export class ConfigurationHistory {
     return this.placed.at(-1)!.index;
   }
 
-  /** The configuration in effect at `index`; undefined before the oldest one known. */
+  /** Returns the configuration in effect at `index`, or undefined if that is before the oldest known one. */
   at(index: number): Configuration | undefined {
     return this.placed.findLast((candidate) => candidate.index <= index)?.configuration;
   }
 
   /**
-   * Takes up appended entries, which replace everything from their first index on. True when the configuration in
-   * effect may have changed.
+   * Records appended entries, which replace everything from their first index onward. Returns true if the configuration
+   * in effect may have changed.
    */
   append(entries: readonly Entry[]): boolean {
     let changed = entries.length > 0 && this.fallBackBefore(entries[0]!.index);
@@ -50,15 +50,15 @@ export class ConfigurationHistory {
     this.placed = [{ index, configuration }];
   }
 
-  /** Forgets what no log position from `index` on can need. */
+  /** Drops configurations that no log position from `index` onward can need. */
   forgetBefore(index: number): void {
     const inEffect = this.placed.findLastIndex((candidate) => candidate.index <= index);
     if (inEffect > 0) this.placed.splice(0, inEffect);
   }
 
   /**
-   * A member that finds itself outside the newest configuration may still be needed as leader while that configuration
-   * is not committed (thesis 4.2.2), so what counts is every configuration that may yet be the one in effect.
+   * A member that is not in the latest configuration may still be needed as leader until that configuration is
+   * committed (thesis 4.2.2), so this checks every configuration that could still end up in effect.
    */
   mayVoteFrom(committed: number, member: MemberId): boolean {
     const inEffect = this.placed.findLastIndex((candidate) => candidate.index <= committed);

@@ -1,19 +1,22 @@
 import type { MemberId } from './identity';
 
 /**
- * Who takes part. The entry that changes it carries the whole of it, so any single entry (or snapshot) is enough to
- * know the configuration at that index, whatever came before.
+ * The cluster's membership. A configuration entry carries the complete configuration, so a single entry or snapshot
+ * determines the membership at its index, regardless of what came before.
  */
 export interface Configuration {
-  /** The majority that counts; while joint, the incoming half. */
+  /** The voters. In a joint configuration, the incoming half. */
   readonly voters: readonly MemberId[];
-  /** The outgoing half of a joint configuration: decisions need a majority of this half as well. Empty otherwise. */
+  /** The outgoing half of a joint configuration, of which decisions also need a majority. Empty otherwise. */
   readonly outgoing: readonly MemberId[];
-  /** Receive the log, count in no majority. */
+  /** Members that replicate the log but do not count toward any quorum. */
   readonly learners: readonly MemberId[];
   /** Voters of the outgoing half that become learners when the joint configuration is left. */
   readonly learnersNext: readonly MemberId[];
-  /** Stored with every configuration, true of a joint one; the leader leaves each of them as soon as it is committed. */
+  /**
+   * Stored with every configuration, and true for a joint one. The leader leaves every joint configuration as soon as
+   * it is committed.
+   */
   readonly autoLeave: boolean;
 }
 
@@ -33,12 +36,14 @@ export function isLearner(of: Configuration, member: MemberId): boolean {
   return of.learners.includes(member);
 }
 
-/** Everyone whose vote may count, each once, in a fixed order: the same input must give the same messages. */
+/**
+ * Returns every member whose vote may count, deduplicated and sorted so that the same input produces the same messages.
+ */
 export function votersOf(of: Configuration): readonly MemberId[] {
   return [...new Set([...of.voters, ...of.outgoing])].sort();
 }
 
-/** Everyone the leader replicates to, itself included. */
+/** Returns every member that the leader replicates to, including itself. */
 export function membersOf(of: Configuration): readonly MemberId[] {
   return [...new Set([...of.voters, ...of.outgoing, ...of.learners])].sort();
 }

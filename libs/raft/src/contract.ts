@@ -6,40 +6,44 @@ import type { Ready, StorageReceipt } from './ready';
 import type { Status } from './status';
 
 /**
- * What a driver calls. One caller, one call at a time; no call waits for anything. After each call, while `hasReady()`,
- * the driver takes a `Ready`, writes it, sends its messages, applies its entries, and reports that. DESIGN.md has the
- * rules.
+ * The interface that a driver calls. Calls must not overlap, and none of them blocks. After each call, while
+ * `hasReady()` is true, the driver takes a `Ready`, persists it, sends its messages, applies its entries, and reports
+ * back. See DESIGN.md for the rules.
  */
 export interface RaftContract {
-  /** Time passes. The driver decides how long a tick is. */
+  /** Advances the logical clock by one tick. The driver decides how long a tick is. */
   tick(): void;
-  /** A message arrived. Lost, late, doubled and reordered messages are all fine; altered ones are not. */
+  /** Processes a received message. Messages may be lost, delayed, duplicated or reordered, but not altered. */
   step(message: Message): void;
-  /** Appends commands, at least one, all or none, in order. Only a leader accepts; nothing is forwarded. */
+  /** Atomically appends one or more commands, in order. Only a leader accepts proposals; they are not forwarded. */
   propose(commands: readonly Uint8Array[]): Proposal;
   proposeConfChange(change: MembershipChange): Proposal;
-  /** Asks for a linearizable read; the answer comes as a `ReadState` (or an aborted read) with this id. */
+  /** Requests a linearizable read. The result arrives as a `ReadState`, or an aborted read, with this ID. */
   readIndex(): { readonly ok: true; readonly id: number } | Refused;
   transferLeadership(to: MemberId): { readonly ok: true } | Refused;
-  /** Stands for election at once, by pre-vote when that is on. */
+  /** Starts an election immediately, with a pre-vote if that is enabled. */
   campaign(): void;
   hasReady(): boolean;
-  /** Takes the next work. It counts as handed out: it is not offered again. */
+  /** Returns the next batch of work. The same work is never returned twice. */
   ready(): Ready;
-  /** The write with this receipt, and all before it, are durable and readable from the storage. */
+  /** Reports that the write with this receipt, and all earlier ones, are durable and readable from the storage. */
   markPersisted(receipt: StorageReceipt): void;
-  /** Everything handed out up to `index` is applied. */
+  /** Reports that all entries up to `index` have been applied. */
   markApplied(index: number): void;
-  /** For a driver that writes and applies before it goes on: `markPersisted` and `markApplied` for all of `ready`. */
+  /**
+   * Calls `markPersisted` and `markApplied` for all of `ready`. For a driver that persists and applies synchronously.
+   */
   advance(ready: Ready): void;
-  /** A message to this member was certainly or probably lost. */
+  /** Reports that a message to this member was, or may have been, lost. */
   reportUnreachable(member: MemberId): void;
   /**
-   * The transfer of a snapshot to this member ended. Must be called for every snapshot message taken from a Ready;
-   * `index` is that snapshot's. A driver that may have two under way to one member must give it.
+   * Reports the outcome of a snapshot transfer to this member. Must be called for every snapshot message in a Ready.
+   * `index` is the snapshot's index, and is required if two transfers to one member can overlap.
    */
   reportSnapshot(member: MemberId, outcome: 'sent' | 'failed', index?: number): void;
-  /** The configuration in effect at `index`, for a snapshot taken there; undefined if the core no longer knows it. */
+  /**
+   * Returns the configuration in effect at `index`, for a snapshot taken there. Undefined if the core no longer has it.
+   */
   configurationAt(index: number): Configuration | undefined;
   status(): Status;
 }

@@ -7,8 +7,8 @@ import { jointVote } from './quorum';
 import type { RaftState } from './raft-state';
 
 /**
- * `pre-vote` asks whether a candidacy could succeed (thesis 9.6); `vote` is the candidacy; `transfer` is one that the
- * leader asked for, so there is nobody to disturb and nothing to ask first.
+ * `pre-vote` checks whether an election could be won (thesis 9.6). `vote` is the real election. `transfer` is an
+ * election that the leader requested, so it needs no pre-vote and disrupts no one.
  */
 export type CampaignKind = 'pre-vote' | 'vote' | 'transfer';
 
@@ -19,7 +19,7 @@ export function promotable(raft: RaftState): boolean {
 
 export function campaign(raft: RaftState, kind: CampaignKind): void {
   if (raft.role === 'leader' || !promotable(raft)) return;
-  invariant(raft.term < highestPosition, `no term follows ${raft.term}`);
+  invariant(raft.term < highestPosition, `the term cannot be increased beyond ${raft.term}`);
   if (kind === 'pre-vote') raft.becomePreCandidate();
   else raft.becomeCandidate();
   requestVotes(raft, kind);
@@ -30,7 +30,8 @@ function requestVotes(raft: RaftState, kind: CampaignKind): void {
   const term = pre ? raft.term + 1 : raft.term;
   const lastIndex = raft.log.lastIndex();
   const lastTerm = raft.log.lastTerm();
-  // The own vote is an answer like any other: it counts once it is durable, and never for a configuration without us.
+  // A member's own vote is handled like any other response: it counts once it is durable, and only if the member is a
+  // voter.
   raft.sendWhenDurable({
     type: pre ? 'pre-vote-response' : 'vote-response',
     from: raft.id,
@@ -42,14 +43,15 @@ function requestVotes(raft: RaftState, kind: CampaignKind): void {
     if (to === raft.id) continue;
     const type = pre ? 'pre-vote' : 'vote';
     const request = { type, from: raft.id, to, term, lastIndex, lastTerm, transfer: kind === 'transfer' } as const;
-    // A candidacy speaks of its term and of the end of its log. If it left before they are durable, a crash could
-    // bring this member back with a shorter log to the same term, and votes for the first candidacy would elect it.
+    // A vote request states the candidate's term and last log position. If it were sent before those are durable, a
+    // crash could bring this member back in the same term with a shorter log, and votes for the first request would
+    // elect it.
     if (pre) raft.send(request);
     else raft.sendWhenDurable(request);
   }
 }
 
-/** A (pre-)vote request of the current term, or a pre-vote for a later one. */
+/** Handles a vote or pre-vote request for the current term, or a pre-vote request for a later one. */
 export function onVoteRequest(raft: RaftState, message: VoteMessage): void {
   const pre = message.type === 'pre-vote';
   const free = raft.vote === message.from || (raft.vote === null && raft.leader === null);
@@ -59,18 +61,20 @@ export function onVoteRequest(raft: RaftState, message: VoteMessage): void {
     raft.vote = message.from;
     raft.resetElectionTimer(raft.settings.electionTicks);
   }
-  // Members vote whatever their own configuration says: a learner may have been promoted without knowing it yet.
+  // Members vote regardless of their own configuration, because a learner may have been promoted without knowing it
+  // yet.
   raft.sendWhenDurable({
     type: pre ? 'pre-vote-response' : 'vote-response',
     from: raft.id,
     to: message.from,
-    // A granted pre-vote answers for the term it was asked about; a refusal tells the candidate the term it missed.
+    // A granted pre-vote carries the requested term. A rejection carries this member's term, so the candidate can catch
+    // up.
     term: granted ? message.term : raft.term,
     reject: !granted,
   });
 }
 
-/** A member that hears a leader shields it: it neither votes nor lets its term be raised (thesis 4.2.3). */
+/** A member that has recently heard from a leader neither votes nor raises its term (thesis 4.2.3). */
 export function shieldsLeader(raft: RaftState, message: VoteMessage): boolean {
   const { checkQuorum, electionTicks } = raft.settings;
   return !message.transfer && checkQuorum && raft.leader !== null && raft.electionElapsed < electionTicks;
@@ -79,12 +83,12 @@ export function shieldsLeader(raft: RaftState, message: VoteMessage): boolean {
 export function onVoteResponse(raft: RaftState, message: VoteResponse): void {
   const mine = raft.role === 'pre-candidate' ? 'pre-vote-response' : 'vote-response';
   if (message.type !== mine || (raft.role !== 'pre-candidate' && raft.role !== 'candidate')) return;
-  // A pre-vote for a term that this member has reached by now does not count for the next one.
+  // Ignore a pre-vote granted for a term that this member has already reached.
   if (message.type === 'pre-vote-response' && !message.reject && message.term !== raft.term + 1) return;
   if (!raft.votes.has(message.from)) raft.votes.set(message.from, !message.reject);
   const result = jointVote(raft.configuration, raft.votes);
   if (result === 'lost') raft.becomeFollower(raft.term, null);
-  // Not before the own term and vote are durable, even for a member whose vote the configuration does not count.
+  // Wait until this member's own term and vote are durable, even if the configuration does not count its vote.
   if (result !== 'won' || !raft.votes.has(raft.id)) return;
   if (raft.role === 'pre-candidate') campaign(raft, 'vote');
   else lead(raft);

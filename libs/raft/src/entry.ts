@@ -1,18 +1,18 @@
 import type { Configuration } from './configuration';
 
-/** A position in a log: two logs that agree on one position agree on everything before it (Log Matching). */
+/** A position in a log. Two logs that agree at one position agree on everything before it (Log Matching). */
 export interface Position {
   readonly index: number;
   readonly term: number;
 }
 
 /**
- * The highest term and index. Adding one to it is exact, and nobody goes beyond it: what is higher is refused on decode,
- * and no member campaigns for it, so that what one member says the others always let in.
+ * The maximum term and index. Adding one to it is still exact. Higher values are rejected on decode and no member
+ * campaigns beyond it, so every message that one member sends is accepted by the others.
  */
 export const highestPosition = Number.MAX_SAFE_INTEGER - 1;
 
-/** What a new leader appends first, so that it may commit the entries of earlier terms (Raft 5.4.2). */
+/** The first entry that a new leader appends, which lets it commit entries from earlier terms (Raft 5.4.2). */
 export interface NoOpEntry extends Position {
   readonly type: 'no-op';
 }
@@ -30,7 +30,7 @@ export interface ConfigurationEntry extends Position {
 /** Indexes start at 1 and have no gaps; terms never decrease along the log. */
 export type Entry = NoOpEntry | CommandEntry | ConfigurationEntry;
 
-/** What an entry weighs beside its payload, for every limit in bytes; near what a compact encoding takes. */
+/** An entry's size apart from its payload, used for all byte limits. It approximates a compact encoding. */
 export const entryOverhead = 24;
 
 const bytesPerMember = 40;
@@ -50,8 +50,8 @@ export function entrySize(entry: Entry): number {
 }
 
 /**
- * How many of `entries`, from the first, fit into `maxSize` bytes. Never none: an entry larger than the limit travels
- * alone, or it would never travel.
+ * Returns the end of the longest run of `entries` starting at `from` that fits in `maxSize` bytes. The run has at least
+ * one entry, because an oversized entry could otherwise never be sent.
  */
 export function countFitting(entries: readonly Entry[], from: number, to: number, maxSize: number): number {
   let size = 0;

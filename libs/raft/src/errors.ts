@@ -1,6 +1,6 @@
 /**
- * The member's state contradicts what Raft guarantees: acknowledged entries are gone, or two leaders share a term. It
- * must not go on; the caller stops the process and leaves the evidence on disk.
+ * The member's state violates a Raft guarantee: acknowledged entries are missing, or two leaders share a term. The
+ * member must not continue. The caller exits the process and leaves the evidence on disk.
  */
 export class RaftInvariantError extends Error {
   constructor(message: string) {
@@ -9,10 +9,10 @@ export class RaftInvariantError extends Error {
   }
 }
 
-/** The log ends before what this member has acknowledged: its disk is an older copy, or was emptied. */
+/** The log is missing entries that this member acknowledged, so its disk is an old copy or was wiped. */
 export class EntriesLost extends RaftInvariantError {}
 
-/** The leader's log lacks entries that are committed here: another member's disk is an older copy, or was emptied. */
+/** The leader's log lacks entries that are committed here, so another member's disk is an old copy or was wiped. */
 export class CommitLost extends RaftInvariantError {}
 
 export function invariant(holds: boolean, message: string): asserts holds {

@@ -15,7 +15,7 @@ export function onAppend(raft: RaftState, message: AppendMessage): void {
     return;
   }
   raft.tookEntries(log.extend(entries));
-  // Not to the end of the own log: what lies after these entries may be another leader's.
+  // Commit only up to these entries, because any later ones in this log may be from another leader.
   const last = prevIndex + entries.length;
   log.commitTo(Math.min(commit, last));
   accept(raft, message.from, last);
@@ -25,7 +25,7 @@ function accept(raft: RaftState, to: MemberId, index: number): void {
   raft.sendWhenDurable({ type: 'append-response', from: raft.id, to, term: raft.term, reject: false, index });
 }
 
-/** The hint skips every position here whose term is later than the leader's at `prevIndex`: none of them can match. */
+/** The hint skips every local position whose term is later than the leader's at `prevIndex`, because none can match. */
 function refuse(raft: RaftState, { from: to, prevIndex, prevTerm }: AppendMessage): void {
   const { index, term } = raft.log.conflictAt(Math.min(prevIndex, raft.log.lastIndex()), prevTerm);
   raft.sendWhenDurable({
@@ -50,8 +50,8 @@ export function onSnapshot(raft: RaftState, message: SnapshotMessage): void {
 }
 
 /**
- * False when the snapshot brings nothing the log does not hold already. It may be older than the change that added this
- * member, and not name it: the entries that follow will.
+ * Returns false if the log already contains everything in the snapshot. The snapshot may predate this member's addition
+ * and not list it; the entries that follow will.
  */
 function restore(raft: RaftState, { snapshot }: SnapshotMessage): boolean {
   const { log } = raft;

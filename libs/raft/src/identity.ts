@@ -1,7 +1,7 @@
 /**
- * A member is a node together with one life of its disk, written `node#incarnation`. Votes, acknowledgements and the
- * configuration all speak of members, so what a node promised before its disk was wiped is never counted for the disk
- * it has now. To the core a member is an opaque string.
+ * A member is a node plus one incarnation of its disk, written `node#incarnation`. Votes, acknowledgements and
+ * configurations all refer to members, so promises that a node made before its disk was wiped never count for its new
+ * disk. The core treats the ID as an opaque string.
  */
 export type MemberId = string;
 
@@ -9,7 +9,7 @@ export function memberId(node: string, incarnation: string): MemberId {
   return `${node}#${incarnation}`;
 }
 
-/** The node a member lives on; a name without an incarnation is its own node. */
+/** Returns a member's node ID. An ID without an incarnation is returned unchanged. */
 export function nodeOf(member: MemberId): string {
   const at = member.indexOf('#');
   return at < 0 ? member : member.slice(0, at);

@@ -23,7 +23,7 @@ export class Inflights {
     return this.length >= this.maxMsgs || this.totalBytes >= this.maxBytes;
   }
 
-  /** `index` is the last one in the message; messages go out in order. */
+  /** `index` is the last index in the message. Messages must be added in order. */
   add(index: number, size: number): void {
     if (this.length === this.indexes.length) this.grow();
     const at = (this.start + this.length) % this.indexes.length;

@@ -14,10 +14,10 @@ export function propose(raft: RaftState, commands: readonly Uint8Array[]): Propo
   if (raft.role !== 'leader') return refuse('not-leader');
   if (!raft.progress.has(raft.id)) return refuse('removed');
   if (raft.transferee !== null) return refuse('transferring');
-  // It would have no entry of its own to wait for.
+  // An empty proposal would have no entry to wait for.
   if (commands.length === 0) return refuse('no-commands');
   const size = commands.reduce((sum, data) => sum + data.length + entryOverhead, 0);
-  // One proposal is always accepted, or one larger than the limit could never be.
+  // Always accept a proposal when nothing is uncommitted, or one larger than the limit could never be accepted.
   const room = raft.uncommittedSize === 0 || raft.uncommittedSize + size <= raft.settings.maxUncommittedSize;
   if (!room) return refuse('overloaded');
   const { term } = raft;
@@ -29,7 +29,7 @@ export function propose(raft: RaftState, commands: readonly Uint8Array[]): Propo
   return { ok: true, index, term };
 }
 
-/** Committed entries were handed out to be applied: they no longer count against the limit. */
+/** Committed entries that have been handed out for applying no longer count against the uncommitted limit. */
 export function releaseUncommitted(raft: RaftState, entries: readonly Entry[]): void {
   if (raft.role !== 'leader') return;
   for (const entry of entries) {
@@ -38,8 +38,8 @@ export function releaseUncommitted(raft: RaftState, entries: readonly Entry[]): 
 }
 
 /**
- * One change at a time, and none before this leader's no-op is committed: until then a configuration of an earlier term
- * might still take the place of the one this change starts from, and their majorities need not overlap.
+ * Allows one change at a time, and none before this leader's no-op is committed. Until then, a configuration from an
+ * earlier term could still replace the one that this change starts from, and their majorities might not overlap.
  */
 export function proposeConfChange(raft: RaftState, change: MembershipChange): Proposal {
   if (raft.role !== 'leader') return refuse('not-leader');
@@ -52,7 +52,7 @@ export function proposeConfChange(raft: RaftState, change: MembershipChange): Pr
   return { ok: true, index: appendConfiguration(raft, next), term };
 }
 
-/** Proposals are refused until the transferee leads or an election timeout has passed (thesis 3.10). */
+/** Proposals are rejected until the transferee becomes leader or an election timeout passes (thesis 3.10). */
 export function transferLeadership(raft: RaftState, to: MemberId): { readonly ok: true } | Refused {
   if (raft.role !== 'leader') return refuse('not-leader');
   if (to === raft.id) return refuse('already-leader');
@@ -69,7 +69,7 @@ export function transferLeadership(raft: RaftState, to: MemberId): { readonly ok
 export function tickLeader(raft: RaftState): void {
   raft.heartbeatElapsed++;
   raft.electionElapsed++;
-  // Has its own timer: repeated transfers must not postpone the check of the quorum.
+  // The transfer has its own timer, so that repeated transfers cannot postpone the quorum check.
   if (raft.transferee !== null && ++raft.transferElapsed >= raft.settings.electionTicks) raft.transferee = null;
   if (raft.electionElapsed >= raft.settings.electionTicks) {
     raft.electionElapsed = 0;
@@ -83,7 +83,7 @@ export function tickLeader(raft: RaftState): void {
   broadcastHeartbeat(raft, raft.reads.roundToSend());
 }
 
-/** A leader that a quorum has not answered for an election timeout may have been replaced already. */
+/** A leader that has not heard from a quorum for an election timeout may already have been replaced. */
 function quorumActive(raft: RaftState): boolean {
   const active = new Map<MemberId, boolean>();
   for (const [member, progress] of raft.progress) {

@@ -4,7 +4,7 @@ import type { Snapshot } from './storage';
 /** Entries are dropped from the front in groups of at least this many, so that each entry is moved only a few times. */
 const trimAt = 32;
 
-/** A write that was handed to the driver: after it, the durable log ends at `index`. */
+/** A write that was handed to the driver. After it, the durable log ends at `index`. */
 interface Write {
   readonly sequence: number;
   index: number;
@@ -12,15 +12,16 @@ interface Write {
 }
 
 /**
- * The tail of the log that is not known to be durable, and the writes under way. Everything before `offset` is read
- * from the storage; everything from `offset` on is held here, whatever the storage may still hold there.
+ * The tail of the log that is not known to be durable, and the writes in progress. Entries before `offset` are read
+ * from the storage. Entries from `offset` onward are read from here, even if the storage has older ones at those
+ * indexes.
  */
 export class UnstableLog {
   /** A snapshot that was received and is not yet installed. It replaces everything before `offset`. */
   snapshot: Snapshot | null = null;
   private snapshotTaken = false;
   private entries: Entry[] = [];
-  /** The place in `entries` of index `offset`. Dropping from the front moves this instead of the entries. */
+  /** The position of index `offset` in `entries`. Dropping from the front advances this instead of moving entries. */
   private head = 0;
   /** The first index not yet handed out to be written. */
   private untaken: number;
@@ -43,7 +44,7 @@ export class UnstableLog {
     return this.entries.slice(from + lo, from + hi);
   }
 
-  /** Replaces all entries from the first one's index on. */
+  /** Replaces all entries from the first new entry's index onward. */
   append(entries: readonly Entry[]): void {
     const first = entries[0]!.index;
     if (first < this.next) this.truncate(first);
@@ -72,7 +73,7 @@ export class UnstableLog {
     return this.snapshotTaken ? null : this.snapshot;
   }
 
-  /** Everything untaken was handed out as write `sequence`. */
+  /** Records that all remaining entries were handed out as write `sequence`. */
   markHandedOut(sequence: number): void {
     this.writes.push({ sequence, index: this.next - 1, snapshot: this.untakenSnapshot() });
     this.untaken = this.next;
@@ -80,9 +81,9 @@ export class UnstableLog {
   }
 
   /**
-   * Write `sequence` and all before it are durable. Returns the snapshot installed by them, if any. What was
-   * overwritten since a write began is not counted: `truncate` has lowered that write's index, so an old write of an
-   * entry that came back with the same index and term cannot stand in for the newer one (the ABA problem).
+   * Records that write `sequence` and all earlier ones are durable, and returns the snapshot that they installed, if
+   * any. Entries overwritten since a write started do not count, because `truncate` has lowered that write's index. So
+   * an old write cannot stand in for a newer write of an entry with the same index and term (the ABA problem).
    */
   markPersisted(sequence: number): Snapshot | null {
     let installed: Snapshot | null = null;

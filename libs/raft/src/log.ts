@@ -4,11 +4,11 @@ import { CommitLost, EntriesLost, invariant } from './errors';
 import { UnstableLog } from './log-unstable';
 import type { LogStorage, Snapshot } from './storage';
 
-/** The log as the protocol sees it: the storage, continued by the unstable tail. */
+/** The log as the protocol sees it: the storage, followed by the unstable tail. */
 export class RaftLog {
   readonly unstable: UnstableLog;
   committed: number;
-  /** Handed out to be applied. */
+  /** The highest index handed out to be applied. */
   applying: number;
   applied: number;
   private handedOut: { readonly index: number; readonly size: number }[] = [];
@@ -35,7 +35,7 @@ export class RaftLog {
     return this.unstable.next - 1;
   }
 
-  /** Up to here the log is durable on this member. */
+  /** The highest index that is durable on this member. */
   stableIndex(): number {
     return this.unstable.snapshot === null ? this.unstable.offset - 1 : 0;
   }
@@ -64,7 +64,7 @@ export class RaftLog {
     return lastTerm > term || (lastTerm === term && lastIndex >= this.lastIndex());
   }
 
-  /** Entries from `lo` up to but not including `hi`, cut to `maxSize` but never to nothing. */
+  /** Returns the entries in [`lo`, `hi`), limited to `maxSize` bytes but always at least one. */
   slice(lo: number, hi: number, maxSize: number): readonly Entry[] {
     if (lo >= hi) return [];
     const offset = this.unstable.offset;
@@ -76,12 +76,15 @@ export class RaftLog {
     return entrySize(first) > rest ? stable : [...stable, ...cut(this.unstable.slice(offset, hi), rest)];
   }
 
-  /** The leader's own append, always at the end. */
+  /** Appends on the leader, always at the end. */
   append(entries: readonly Entry[]): void {
     this.unstable.append(entries);
   }
 
-  /** The follower's append: skips what is already held, overwrites from the first difference. Returns what was new. */
+  /**
+   * Appends on a follower: skips entries that already match and overwrites from the first conflict. Returns the new
+   * entries.
+   */
   extend(entries: readonly Entry[]): readonly Entry[] {
     let same = 0;
     while (same < entries.length && this.matches(entries[same]!.index, entries[same]!.term)) same++;
@@ -94,8 +97,8 @@ export class RaftLog {
   }
 
   /**
-   * What is committed stands in the log of every later leader (Raft 5.4.3). To take one for a leader that lacks it would
-   * leave this member with a history of its own.
+   * Every later leader's log contains all committed entries (Raft 5.4.3). Following a leader that lacks one would leave
+   * this member with a divergent history.
    */
   requireCommittedAmong(leaders: readonly Position[]): void {
     for (const { index, term } of leaders) {
@@ -103,14 +106,14 @@ export class RaftLog {
       const own = this.term(index) ?? term;
       if (own === term) continue;
       throw new CommitLost(
-        `entry ${index} is committed here with term ${own}, and of term ${term} in the leader's log`,
+        `entry ${index} is committed here with term ${own}, but has term ${term} in the leader's log`,
       );
     }
   }
 
   /**
-   * The highest position at or before `index` whose term is at most `term`: no position between can match a log that
-   * has `term` at `index` or before. Skips a whole term at a time when probing (Raft 5.3, end).
+   * Returns the highest position at or before `index` whose term is at most `term`. No later position up to `index` can
+   * match a log whose term there is at most `term`, so probing skips a whole term at a time (end of Raft 5.3).
    */
   conflictAt(index: number, term: number): Position {
     for (let at = index; at > 0; at--) {
@@ -137,7 +140,7 @@ export class RaftLog {
     this.applyingSize = 0;
   }
 
-  /** Only what is durable here is applied, even when the others have committed beyond it. */
+  /** Only entries that are durable here are applied, even if the commit index is beyond them. */
   hasNextCommitted(maxApplyingSize: number): boolean {
     return this.applying < Math.min(this.committed, this.stableIndex()) && this.applyingSize < maxApplyingSize;
   }

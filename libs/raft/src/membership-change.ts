@@ -13,7 +13,7 @@ export interface MembershipChange {
   readonly transition: 'auto' | 'joint';
 }
 
-/** Why a proposal, change, read or transfer was not taken. Nothing was written. */
+/** Why a proposal, change, read or transfer was refused. Nothing was written. */
 export type RefusalReason =
   | 'not-leader'
   | 'no-leader'
@@ -38,5 +38,8 @@ export function refuse(reason: RefusalReason): Refused {
   return { ok: false, reason };
 }
 
-/** `index` is where the first entry was appended; it is committed when an entry with this `term` is committed there. */
+/**
+ * `index` is where the first entry was appended. The proposal is committed once an entry with this `term` is committed
+ * there.
+ */
 export type Proposal = { readonly ok: true; readonly index: number; readonly term: number } | Refused;

@@ -6,9 +6,9 @@ import { nodeOf } from './identity';
 import { refuse } from './membership-change';
 import type { MemberChange, MembershipChange, Refused } from './membership-change';
 
-/** The configuration that follows from a change, or why the change cannot be made. */
+/** Returns the configuration that results from a change, or the reason why the change is not allowed. */
 export function applyChange(current: Configuration, change: MembershipChange): Configuration | Refused {
-  invariant(!isJoint(current), 'a joint configuration is left before the next change');
+  invariant(!isJoint(current), 'a joint configuration must be left before the next change');
   const target = change.changes.reduce(withChange, current);
   const refusal = refuseTarget(current, target);
   if (refusal !== null) return refusal;
@@ -16,7 +16,7 @@ export function applyChange(current: Configuration, change: MembershipChange): C
   return simple ? target : enterJoint(current, target);
 }
 
-/** The second step of a joint change: the incoming half alone, the demoted now learners. */
+/** The second step of a joint change: only the incoming half remains, and demoted voters become learners. */
 export function leaveJoint(current: Configuration): Configuration {
   return {
     voters: current.voters,
@@ -27,7 +27,9 @@ export function leaveJoint(current: Configuration): Configuration {
   };
 }
 
-/** The first step. A demoted voter still votes in the outgoing half, so it cannot be a learner yet. */
+/**
+ * The first step of a joint change. A demoted voter still votes in the outgoing half, so it cannot be a learner yet.
+ */
 function enterJoint(current: Configuration, target: Configuration): Configuration {
   const stillVoting = (member: MemberId) => current.voters.includes(member);
   return {
@@ -56,7 +58,7 @@ function refuseTarget(current: Configuration, target: Configuration): Refused | 
   return same ? refuse('no-change') : null;
 }
 
-/** Majorities of two sets that differ by one member overlap; with two or more they need not. */
+/** Majorities of two sets that differ by one member always overlap. If the sets differ by more, they may not. */
 function countChangedVoters(current: Configuration, target: Configuration): number {
   const gained = target.voters.filter((member) => !current.voters.includes(member)).length;
   const lost = current.voters.filter((member) => !target.voters.includes(member)).length;

@@ -8,15 +8,15 @@ import type { HardState, InitialState, LogStorage, Snapshot } from './storage';
 
 const nothing = new Uint8Array(0);
 
-/** The whole log in memory. For tests, simulations, and as the cache of a storage that writes to disk. */
+/** Keeps the whole log in memory. Used in tests and simulations, and as the cache for a storage that writes to disk. */
 export class MemoryStorage implements LogStorage {
   private hardState: HardState = { term: 0, vote: null, commit: 0 };
   private entryList: Entry[] = [];
-  /** Where the log begins: the position just before the first entry. */
+  /** The position just before the first entry. */
   private base: Position = { index: 0, term: 0 };
   private latest: Snapshot;
 
-  /** `formedWith` is the configuration at index 0; all members of one cluster are formed with the same. */
+  /** `initialConfiguration` is the configuration at index 0. It must be the same on all founding members. */
   constructor(formedWith: Configuration = configuration([])) {
     this.latest = { index: 0, term: 0, configuration: formedWith, data: nothing };
   }
@@ -42,7 +42,7 @@ export class MemoryStorage implements LogStorage {
   entries(lo: number, hi: number, maxSize: number): readonly Entry[] {
     const from = lo - this.firstIndex();
     const to = hi - this.firstIndex();
-    invariant(from >= 0 && to <= this.entryList.length, `entries ${lo} to ${hi} are not all held`);
+    invariant(from >= 0 && to <= this.entryList.length, `entries ${lo} to ${hi} are not all in the log`);
     return this.entryList.slice(from, countFitting(this.entryList, from, to, maxSize));
   }
 
@@ -50,7 +50,9 @@ export class MemoryStorage implements LogStorage {
     return this.latest;
   }
 
-  /** Writes one Ready in the order a durable storage must: term and vote, then the snapshot, then the entries. */
+  /**
+   * Writes one Ready in the order that a durable storage must use: term and vote, then the snapshot, then the entries.
+   */
   write(ready: Pick<Ready, 'snapshot' | 'hardState' | 'entries'>): void {
     if (ready.hardState !== null) this.hardState = ready.hardState;
     if (ready.snapshot !== null) this.install(ready.snapshot);
@@ -61,7 +63,7 @@ export class MemoryStorage implements LogStorage {
     this.hardState = hardState;
   }
 
-  /** Discards everything from the first given index on, then appends. */
+  /** Discards everything from the first new entry's index onward, then appends. */
   append(entries: readonly Entry[]): void {
     const first = entries[0];
     if (first === undefined) return;
@@ -71,7 +73,7 @@ export class MemoryStorage implements LogStorage {
     for (const entry of entries) this.entryList.push(entry);
   }
 
-  /** Replaces the log by the snapshot, keeping the suffix when the log already holds the snapshot's position. */
+  /** Replaces the log with the snapshot, keeping later entries if the log contains the snapshot's position. */
   install(snapshot: Snapshot): void {
     const suffix = this.term(snapshot.index) === snapshot.term ? this.suffixAfter(snapshot.index) : [];
     this.entryList = suffix;
@@ -79,12 +81,12 @@ export class MemoryStorage implements LogStorage {
     this.latest = snapshot;
   }
 
-  /** Remembers a snapshot of the state machine without touching the log; `compact` may follow. */
+  /** Stores a snapshot of the state machine without changing the log. Call `compact` afterwards to discard entries. */
   keepSnapshot(snapshot: Snapshot): void {
     this.latest = snapshot;
   }
 
-  /** Forgets everything up to `index`, which the newest kept snapshot must cover. */
+  /** Discards all entries up to `index`, which the latest stored snapshot must cover. */
   compact(index: number): void {
     const term = this.term(index);
     invariant(term !== undefined && index <= this.latest.index, `no snapshot covers ${index}`);

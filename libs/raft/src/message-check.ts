@@ -4,7 +4,7 @@ import type { Entry } from './entry';
 import type { Message } from './messages';
 import type { Snapshot } from './storage';
 
-/** What arrived is not a message of this protocol. The caller closes the connection it came from. */
+/** The received value is not a valid message. The caller should close the connection that it came from. */
 export class MalformedMessage extends Error {
   constructor(detail: string) {
     super(`malformed message: ${detail}`);
@@ -15,8 +15,8 @@ export class MalformedMessage extends Error {
 type Fields = Readonly<Record<string, unknown>>;
 
 /**
- * Proves that a decoded value is a message: every field there, terms and indexes safe integers, entries without gaps and
- * with terms that never decrease or exceed the sender's. `step` trusts what passed here.
+ * Validates a decoded message: all fields are present, terms and indexes are safe integers, and entries have no gaps
+ * and terms that neither decrease nor exceed the sender's. `step` trusts any message that passes.
  */
 export function checkMessage(value: unknown): Message {
   const fields = record(value, 'message');
@@ -71,7 +71,7 @@ function checkAppend(fields: Fields, term: number): void {
   }
 }
 
-/** For entries read back from a disk as well: a log record is checked by the same rules. */
+/** Validates an entry. Also used for entries read back from disk. */
 export function checkEntry(value: unknown): Entry {
   const fields = record(value, 'entry');
   counts(fields, 'index', 'term');
@@ -103,7 +103,7 @@ function checkConfiguration(value: unknown): Configuration {
   const fields = record(value, 'configuration');
   for (const name of ['voters', 'outgoing', 'learners', 'learnersNext']) {
     if (!list(fields, name).every((member) => typeof member === 'string' && member !== '')) {
-      throw new MalformedMessage(`${name} must be names of members`);
+      throw new MalformedMessage(`${name} must be a list of member IDs`);
     }
   }
   flag(fields, 'autoLeave');
@@ -122,7 +122,8 @@ function list(fields: Fields, name: string): readonly unknown[] {
 }
 
 function text(fields: Fields, name: string): void {
-  if (typeof fields[name] !== 'string' || fields[name] === '') throw new MalformedMessage(`${name} must be a name`);
+  if (typeof fields[name] !== 'string' || fields[name] === '')
+    throw new MalformedMessage(`${name} must be a non-empty string`);
 }
 
 function flag(fields: Fields, name: string): boolean {

@@ -2,14 +2,17 @@ import type { Entry } from './entry';
 import type { MemberId } from './identity';
 import type { Snapshot } from './storage';
 
-/** Every message names both members, incarnations included, and the sender's term. */
+/** Every message carries both member IDs, including incarnations, and the sender's term. */
 interface Envelope {
   readonly from: MemberId;
   readonly to: MemberId;
   readonly term: number;
 }
 
-/** AppendEntries: extends the log after (`prevIndex`, `prevTerm`). Without entries, asks if the logs match there. */
+/**
+ * AppendEntries: extends the log after (`prevIndex`, `prevTerm`). With no entries, it checks whether the logs match
+ * there.
+ */
 export interface AppendMessage extends Envelope {
   readonly type: 'append';
   readonly prevIndex: number;
@@ -18,14 +21,14 @@ export interface AppendMessage extends Envelope {
   readonly commit: number;
 }
 
-/** "My log equals yours up to `index`, and is durable up to there." */
+/** The sender's log matches the leader's up to `index`, and is durable up to there. */
 export interface AppendAccepted extends Envelope {
   readonly type: 'append-response';
   readonly reject: false;
   readonly index: number;
 }
 
-/** "I do not match at `index`; the best place where we may match is (`rejectHint`, `logTerm`)." */
+/** The sender's log does not match at `index`. The highest position that may match is (`rejectHint`, `logTerm`). */
 export interface AppendRejected extends Envelope {
   readonly type: 'append-response';
   readonly reject: true;
@@ -34,7 +37,7 @@ export interface AppendRejected extends Envelope {
   readonly logTerm: number;
 }
 
-/** `context` is the leader's read round, 0 when no read waits. */
+/** `context` is the leader's read round, or 0 if no read is waiting. */
 export interface HeartbeatMessage extends Envelope {
   readonly type: 'heartbeat';
   readonly commit: number;
@@ -46,7 +49,7 @@ export interface HeartbeatResponse extends Envelope {
   readonly context: number;
 }
 
-/** `transfer` marks a candidacy the leader itself asked for: the recent-leader check does not apply to it. */
+/** `transfer` marks an election that the leader itself requested, which bypasses the recent-leader check. */
 export interface VoteMessage extends Envelope {
   readonly type: 'vote' | 'pre-vote';
   readonly lastIndex: number;
@@ -64,7 +67,7 @@ export interface SnapshotMessage extends Envelope {
   readonly snapshot: Snapshot;
 }
 
-/** "Campaign now": the last step of a leadership transfer (thesis 3.10). */
+/** Tells the recipient to campaign immediately. The last step of a leadership transfer (thesis 3.10). */
 export interface TimeoutNowMessage extends Envelope {
   readonly type: 'timeout-now';
 }

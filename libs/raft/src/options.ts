@@ -4,24 +4,27 @@ import type { LogStorage } from './storage';
 export interface RaftOptions {
   readonly id: MemberId;
   readonly storage: LogStorage;
-  /** Uniform in [0, 1). The only source of chance: the same seed and the same calls give the same run. */
+  /**
+   * Returns a uniform random number in [0, 1). It is the only source of randomness, so the same seed and calls
+   * reproduce a run.
+   */
   readonly random: () => number;
-  /** The last index the state machine already holds; entries after it are handed out again. */
+  /** The last index that the state machine has already applied. Later entries are handed out again. */
   readonly applied?: number;
-  /** A follower that hears nothing campaigns after this many ticks, up to twice as many, chosen at random. */
+  /** A follower that hears from no leader campaigns after a random timeout of one to two times this many ticks. */
   readonly electionTicks?: number;
   readonly heartbeatTicks?: number;
-  /** A failed candidacy is tried again after this many ticks, up to twice as many. Default: `electionTicks`. */
+  /** A failed election is retried after one to two times this many ticks. Defaults to `electionTicks`. */
   readonly candidacyTicks?: number;
-  /** Ask before raising the term, so that a member that cannot win does not disturb one that leads. */
+  /** Run a pre-vote before raising the term, so that a member that cannot win does not disrupt the leader. */
   readonly preVote?: boolean;
-  /** A leader without a live quorum steps down; members that hear a leader refuse to vote. */
+  /** A leader without a live quorum steps down, and members that have recently heard from a leader refuse to vote. */
   readonly checkQuorum?: boolean;
-  /** Bytes of entries in one append message. */
+  /** The maximum bytes of entries in one append message. */
   readonly maxSizePerMsg?: number;
-  /** Bytes of committed entries handed out and not yet reported applied. */
+  /** The maximum bytes of committed entries that are handed out but not yet reported as applied. */
   readonly maxApplyingSize?: number;
-  /** Bytes of entries the leader accepts ahead of commit; beyond it proposals are refused as `overloaded`. */
+  /** The maximum bytes of uncommitted entries on the leader. Beyond it, proposals are refused as `overloaded`. */
   readonly maxUncommittedSize?: number;
   readonly maxInflightMsgs?: number;
   readonly maxInflightBytes?: number;
@@ -31,7 +34,7 @@ export type Settings = Required<RaftOptions>;
 
 const mebibyte = 1024 * 1024;
 
-/** An option given as undefined is not given. */
+/** An option set to undefined gets its default. */
 export function withDefaults(options: RaftOptions): Settings {
   const electionTicks = options.electionTicks ?? 10;
   const settings: Settings = {
@@ -71,7 +74,7 @@ function refuseNonsense(settings: Settings): void {
   }
   if (settings.id === '') throw new RangeError('id must not be empty');
   if (settings.electionTicks <= settings.heartbeatTicks) {
-    throw new RangeError('electionTicks must be greater than heartbeatTicks, or healthy leaders are voted out');
+    throw new RangeError('electionTicks must be greater than heartbeatTicks, or healthy leaders would be replaced');
   }
   if (settings.maxInflightBytes < settings.maxSizePerMsg) {
     throw new RangeError('maxInflightBytes must be at least maxSizePerMsg, or one message fills the window');

@@ -1,24 +1,29 @@
 import type { Inflights } from './inflights';
 
 /**
- * `probe`: where the logs match is not known; one message at a time. `replicate`: it is known; messages are pipelined
- * within the window. `snapshot`: the member needs entries that are gone; nothing is sent until the snapshot arrived.
+ * How the leader replicates to a member.
+ * - `probe`: the last matching index is unknown, so one message is sent at a time.
+ * - `replicate`: it is known, so messages are pipelined within the window.
+ * - `snapshot`: the member needs compacted entries, so nothing is sent until the snapshot has arrived.
  */
 export type ProgressState = 'probe' | 'replicate' | 'snapshot';
 
-/** What the leader knows of one member. Invariant: `match < next`. */
+/** The leader's view of one member's progress. Invariant: `match < next`. */
 export class Progress {
   state: ProgressState = 'probe';
-  /** The member's log equals the leader's up to here, durably. */
+  /** The member's log durably matches the leader's up to this index. */
   match = 0;
   pendingSnapshot = 0;
-  /** The member has answered since the last check of the quorum. */
+  /** True if the member has responded since the last quorum check. */
   recentActive = false;
-  /** In the state `probe`: a probe was sent and not yet answered. */
+  /** In the `probe` state, true while a probe is unanswered. */
   paused = false;
-  /** The member answered a heartbeat but lacks entries. Those that were sent may be lost, so the leader asks. */
+  /**
+   * The member answered a heartbeat but lacks entries. Those in flight may have been lost, so the leader sends an empty
+   * append to check.
+   */
   nudged = false;
-  /** The highest commit index the member can know of from what was sent. */
+  /** The highest commit index that the member can have learned from the messages sent to it. */
   sentCommit = 0;
 
   constructor(
@@ -46,7 +51,7 @@ export class Progress {
     this.becomeProbe();
   }
 
-  /** A message with `count` entries from `next` on, `size` bytes, and this commit index went out. */
+  /** Records a sent message with `count` entries starting at `next`, totalling `size` bytes, and this commit index. */
   recordSent(count: number, size: number, commit: number): void {
     const last = this.next + count - 1;
     this.sentCommit = Math.max(this.sentCommit, Math.min(commit, last));
@@ -59,12 +64,12 @@ export class Progress {
     }
   }
 
-  /** True when the member is known to hold everything sent but not the newest commit index it could use. */
+  /** Returns true if the member has not yet been sent the latest commit index that it could use. */
   owesCommit(commit: number): boolean {
     return Math.min(commit, this.next - 1) > this.sentCommit;
   }
 
-  /** False for an acknowledgement that says nothing new. */
+  /** Returns false for a stale acknowledgement. */
   acknowledge(index: number): boolean {
     if (index <= this.match) return false;
     this.match = index;
@@ -73,7 +78,7 @@ export class Progress {
     return true;
   }
 
-  /** The member refused to append after `index`. Ignored if the refusal is older than what is known. */
+  /** Handles a rejected append after `index`. A stale rejection is ignored. */
   reject(index: number, hint: number): void {
     if (this.state === 'replicate') {
       if (index > this.match) this.becomeProbe();

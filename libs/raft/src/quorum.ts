@@ -3,7 +3,9 @@ import type { Configuration } from './configuration';
 
 export type VoteResult = 'won' | 'lost' | 'pending';
 
-/** The half of no one: it agrees to everything, which is what a configuration without an outgoing half needs. */
+/**
+ * The index for an empty voter set. It never limits the result, as a configuration without an outgoing half requires.
+ */
 const agreesToEverything = Number.MAX_SAFE_INTEGER;
 
 export function majorityOf(size: number): number {
@@ -17,7 +19,7 @@ export function majorityIndex(voters: readonly MemberId[], acked: (member: Membe
   return indexes[voters.length - majorityOf(voters.length)]!;
 }
 
-/** Members that have not answered may still decide either way; answers of others than `voters` do not count. */
+/** Tallies votes. Voters that have not responded may still go either way, and votes from non-voters are ignored. */
 export function majorityVote(voters: readonly MemberId[], votes: ReadonlyMap<MemberId, boolean>): VoteResult {
   if (voters.length === 0) return 'won';
   let granted = 0;
@@ -34,7 +36,7 @@ export function majorityVote(voters: readonly MemberId[], votes: ReadonlyMap<Mem
 
 type Halves = Pick<Configuration, 'voters' | 'outgoing'>;
 
-/** While joint, agreement takes a majority of each half separately (Raft 6). */
+/** In a joint configuration, agreement requires a separate majority of each half (Raft 6). */
 export function jointIndex(of: Halves, acked: (member: MemberId) => number): number {
   return Math.min(majorityIndex(of.voters, acked), majorityIndex(of.outgoing, acked));
 }

@@ -13,7 +13,7 @@ import type { Role } from './ready';
 
 const scanSize = 1024 * 1024;
 
-/** Everything one member knows. The protocol is functions over this; only they change it. */
+/** All state of one member. The protocol is a set of functions over this state, and only they change it. */
 export class RaftState {
   readonly id: MemberId;
   readonly log: RaftLog;
@@ -29,22 +29,22 @@ export class RaftState {
   electionTimeout = 0;
   readonly votes = new Map<MemberId, boolean>();
 
-  /** What a leader knows of each member of the configuration in effect, itself included. */
+  /** The leader's view of each member of the current configuration, including itself. */
   progress = new Map<MemberId, Progress>();
-  /** Members that the newest configuration drops. The leader tells them once it is committed. */
+  /** Members that the latest configuration removes. The leader notifies them once it is committed. */
   departing = new Map<MemberId, Progress>();
-  /** Where this leader's no-op stands: nothing after it is of an earlier term. */
+  /** The index of this leader's no-op. No later entry is from an earlier term. */
   leadsFrom = 0;
   uncommittedSize = 0;
   transferee: MemberId | null = null;
   transferElapsed = 0;
   readonly reads: ReadIndex;
 
-  /** Messages that may leave at any time. */
+  /** Messages that may be sent at any time. */
   outbox: Message[] = [];
-  /** Messages that may leave once everything that is now in memory is durable. */
+  /** Messages that may be sent once everything currently in memory is durable. */
   untilDurable: Message[] = [];
-  /** The leader has messages to build when the next Ready is taken. */
+  /** True if the leader has messages to build when the next Ready is taken. */
   dirty = false;
 
   constructor(readonly settings: Settings) {
@@ -57,7 +57,7 @@ export class RaftState {
     this.history = new ConfigurationHistory(configurationIndex, configuration);
     invariant(
       this.log.lastTerm() <= this.term,
-      `the log is of term ${this.log.lastTerm()}, the stored term is ${this.term}`,
+      `the log's last term is ${this.log.lastTerm()}, but the stored term is ${this.term}`,
     );
     this.readConfigurations(configurationIndex);
     this.reads = new ReadIndex(this, settings.random);
@@ -69,9 +69,9 @@ export class RaftState {
   }
 
   /**
-   * The election timer starts anew when a leader is heard, a vote is given, or an own candidacy begins or fails. A later
-   * term alone does not start it (Raft 5.2): else a member that cannot win would keep resetting the timers of those that
-   * can.
+   * The election timer is reset when a leader is heard from, a vote is granted, or this member's own election starts or
+   * fails. A higher term alone does not reset it (Raft 5.2), or a member that cannot win would keep resetting the
+   * timers of those that can.
    */
   becomeFollower(term: number, leader: MemberId | null): void {
     const { electionTicks, candidacyTicks } = this.settings;
@@ -88,7 +88,7 @@ export class RaftState {
     this.electionElapsed = 0;
   }
 
-  /** Changes neither term nor vote: nothing to persist, nothing to regret. */
+  /** Changes neither the term nor the vote, so there is nothing to persist. */
   becomePreCandidate(): void {
     this.role = 'pre-candidate';
     this.setLeader(null);
@@ -112,7 +112,7 @@ export class RaftState {
     this.leadsFrom = this.log.lastIndex() + 1;
   }
 
-  /** Follows the same term's leader, or none. Reads that were sent to another will not be answered. */
+  /** Sets the leader within the current term. Reads that were sent to a previous leader will not be answered. */
   setLeader(leader: MemberId | null): void {
     if (leader === this.leader) return;
     this.leader = leader;
@@ -124,12 +124,15 @@ export class RaftState {
     this.electionTimeout = ticks + Math.floor(this.settings.random() * ticks);
   }
 
-  /** Entries were appended, or overwritten: a configuration among them takes effect, or ceases to, at once. */
+  /**
+   * Called when entries are appended or overwritten. A configuration among them takes effect, or is reverted,
+   * immediately.
+   */
   tookEntries(entries: readonly Entry[]): void {
     if (this.history.append(entries)) this.history.forgetBefore(this.log.firstIndex() - 1);
   }
 
-  /** Gives every member of the configuration in effect a progress, and keeps those that it drops as departing. */
+  /** Tracks progress for every member of the current configuration, and moves removed members to `departing`. */
   trackConfiguration(): void {
     const before = this.progress;
     this.progress = new Map();
@@ -147,7 +150,7 @@ export class RaftState {
     this.outbox.push(message);
   }
 
-  /** For messages that promise something about this member's disk (thesis 3.8). */
+  /** For messages that promise something about this member's durable state (thesis 3.8). */
   sendWhenDurable(message: Message): void {
     this.untilDurable.push(message);
   }
@@ -155,7 +158,7 @@ export class RaftState {
   private newProgress(member: MemberId): Progress {
     const { maxInflightMsgs, maxInflightBytes } = this.settings;
     const progress = new Progress(this.log.lastIndex() + 1, new Inflights(maxInflightMsgs, maxInflightBytes));
-    // A member just added has had no chance to answer: it counts as active until the next check of the quorum.
+    // A newly added member has had no chance to respond, so it counts as active until the next quorum check.
     progress.recentActive = member === this.id || this.role === 'leader';
     if (member === this.id) {
       progress.match = this.log.stableIndex();

@@ -26,7 +26,7 @@ export function tick(raft: RaftState): void {
   campaign(raft, raft.settings.preVote ? 'pre-vote' : 'vote');
 }
 
-/** Handles one message. Those for another incarnation of this node are ignored. */
+/** Handles one message. Messages for another incarnation of this node are ignored. */
 export function step(raft: RaftState, message: Message): void {
   if (message.to !== raft.id) return;
   if (message.term > raft.term && !followLaterTerm(raft, message)) return;
@@ -38,8 +38,8 @@ export function step(raft: RaftState, message: Message): void {
 }
 
 /**
- * Enters the later term of a message at once (Raft 5.1), except for pre-votes. False if the message has to be ignored,
- * because this member hears a leader.
+ * Moves to the message's higher term immediately (Raft 5.1), except for pre-votes. Returns false if the message must be
+ * ignored because this member has recently heard from a leader.
  */
 function followLaterTerm(raft: RaftState, message: Message): boolean {
   switch (message.type) {
@@ -49,7 +49,7 @@ function followLaterTerm(raft: RaftState, message: Message): boolean {
       if (shieldsLeader(raft, message)) return false;
       break;
     case 'pre-vote-response':
-      // Granted: the term is the one asked about, not one anybody is in.
+      // A granted pre-vote carries the requested term, which no member is in yet.
       if (!message.reject) return true;
       break;
     default:
@@ -60,8 +60,8 @@ function followLaterTerm(raft: RaftState, message: Message): boolean {
 }
 
 /**
- * A leader or candidate of an earlier term is told the term it missed (Raft 5.1): a leader might never step down, and a
- * candidate might trail for ever behind another whose configuration does not name it.
+ * Tells a leader or candidate from an earlier term about the current term (Raft 5.1). Otherwise a leader might never
+ * step down, and a candidate might trail forever behind another member whose configuration does not include it.
  */
 function answerEarlierTerm(raft: RaftState, message: Message): void {
   const { id: from, term } = raft;
@@ -106,7 +106,7 @@ function dispatch(raft: RaftState, message: Message): void {
 }
 
 function onLeaderMessage(raft: RaftState, message: AppendMessage | HeartbeatMessage | SnapshotMessage): void {
-  invariant(raft.role !== 'leader', `${message.from} also leads term ${raft.term}`);
+  invariant(raft.role !== 'leader', `${message.from} is also the leader of term ${raft.term}`);
   if (raft.role !== 'follower') raft.becomeFollower(raft.term, message.from);
   raft.heardLeader(message.from);
   if (message.type === 'append') onAppend(raft, message);
@@ -114,7 +114,7 @@ function onLeaderMessage(raft: RaftState, message: AppendMessage | HeartbeatMess
   else onSnapshot(raft, message);
 }
 
-/** Makes the messages that are put off until the next Ready: appends, heartbeats for reads, and batches of reads. */
+/** Builds the messages that were deferred until the next Ready: appends, heartbeats for reads, and read batches. */
 export function flush(raft: RaftState): void {
   if (raft.role === 'leader') {
     if (raft.reads.needsRound()) {
@@ -128,7 +128,7 @@ export function flush(raft: RaftState): void {
   }
 }
 
-/** This member's log is durable up to `stableIndex`: as a leader it now counts itself. */
+/** Called when this member's log is durable up to `stableIndex`, so a leader can count itself toward the quorum. */
 export function ownLogIsDurable(raft: RaftState): void {
   if (raft.role !== 'leader') return;
   if (raft.progress.get(raft.id)?.acknowledge(raft.log.stableIndex())) advanceCommit(raft);

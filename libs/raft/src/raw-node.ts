@@ -15,20 +15,20 @@ import { statusOf } from './status';
 import type { Status } from './status';
 import type { HardState } from './storage';
 
-/** Messages that may leave once the write with this number is durable. */
+/** Messages that may be sent once the write with this sequence number is durable. */
 interface AfterWrite {
   readonly sequence: number;
   readonly messages: readonly Message[];
 }
 
-/** One member of a group, without a thread, a clock or a disk. See `RaftContract` for the calls. */
+/** One member of a Raft group, with no thread, clock or disk of its own. See `RaftContract` for the API. */
 export class RawNode implements RaftContract {
   private readonly raft: RaftState;
   private handedOut: HardState;
   private shown: SoftState;
-  /** The number of the last write handed out. */
+  /** The sequence number of the last write handed out. */
   private sequence = 0;
-  /** The number of the last write that is durable. */
+  /** The sequence number of the last durable write. */
   private durable = 0;
   private afterWrites: AfterWrite[] = [];
 
@@ -150,8 +150,8 @@ export class RawNode implements RaftContract {
   }
 
   /**
-   * Messages that wait for the disk leave at once if everything is durable. In a loop, because its own vote may make
-   * this member leader, which adds more of them.
+   * Sends the messages that wait for the disk immediately if everything is already durable. Loops because this member's
+   * own vote may make it leader, which queues more such messages.
    */
   private sendIfDurable(): void {
     const { raft } = this;
@@ -162,7 +162,10 @@ export class RawNode implements RaftContract {
     }
   }
 
-  /** The others leave after the newest write: everything they refer to is in it or in an earlier one. */
+  /**
+   * Defers the remaining messages until the latest write is durable, because everything they refer to is in that write
+   * or an earlier one.
+   */
   private awaitWrite(): void {
     const { raft } = this;
     if (raft.untilDurable.length === 0) return;

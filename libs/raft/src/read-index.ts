@@ -6,7 +6,7 @@ import type { HeartbeatResponse, Message, ReadIndexMessage, ReadIndexResponse } 
 import { jointIndex } from './quorum';
 import type { ReadState, Role } from './ready';
 
-/** What `ReadIndex` needs to know of its member. */
+/** The member state that `ReadIndex` needs. */
 interface Member {
   readonly id: MemberId;
   readonly term: number;
@@ -19,12 +19,12 @@ interface Member {
   send(message: Message): void;
 }
 
-/** Where the answer to a read goes: to a caller on this member, or back to a follower's batch. */
+/** Where a read's result goes: to a caller on this member, or back to a follower's batch. */
 type Origin = { readonly id: number } | { readonly from: MemberId; readonly context: number };
 
 interface WaitingRead {
   readonly origin: Origin;
-  /** The commit index when the read arrived: what it must see. */
+  /** The commit index when the read arrived. The read must see everything up to it. */
   readonly index: number;
   readonly round: number;
 }
@@ -38,27 +38,26 @@ interface Batch {
 const counterSpan = 2 ** 26;
 
 /**
- * Linearizable reads that write nothing to the log (thesis 6.4). A leader answers a read with its commit index, after a
- * quorum has answered a heartbeat sent *after* the read arrived: no later leader had then committed anything that the read
- * could miss. Heartbeats carry the number of a round, a counter of this leader that never repeats.
- *
- * A follower sends its reads to the leader in batches. A batch is named by a number drawn at boot and a counter: a late
- * answer to a batch of this member's previous life must not answer one of this life.
+ * Linearizable reads that write nothing to the log (thesis 6.4). A leader answers a read with its commit index once a
+ * quorum has acknowledged a heartbeat sent *after* the read arrived, which proves that no later leader had committed
+ * anything the read could miss. Heartbeats carry a round number, a counter that never repeats on this leader.
+ * A follower sends its reads to the leader in batches. A batch ID combines a random number chosen at boot with a
+ * counter, so that a late response from before a restart cannot be mistaken for a current one.
  */
 export class ReadIndex {
   private lastId = 0;
   private readStates: ReadState[] = [];
   private abortedReads: number[] = [];
 
-  /** A leader's reads that arrived before its no-op was committed. */
+  /** Reads that arrived at the leader before its no-op was committed. */
   private early: Origin[] = [];
   private waiting: WaitingRead[] = [];
   private acked = new Map<MemberId, number>();
-  /** The round that the next broadcast opens; a read that arrives now waits for it. */
+  /** The round that the next broadcast starts. A read that arrives now waits for it. */
   private nextRound = 1;
   private confirmed = 0;
 
-  /** A follower's reads that leave with the next batch, and its batches without an answer. */
+  /** A follower's reads that will go out with the next batch, and its unanswered batches. */
   private unsent: number[] = [];
   private batches: Batch[] = [];
   private context: number;
@@ -79,7 +78,7 @@ export class ReadIndex {
     return { ok: true, id };
   }
 
-  /** A batch that a follower asks this leader to answer. Others ignore it: the follower asks again. */
+  /** Handles a follower's batch. A member that is not the leader ignores it, and the follower retries. */
   onRequest({ from, context }: ReadIndexMessage): void {
     if (this.member.role === 'leader') this.accept({ from, context });
   }
@@ -90,19 +89,19 @@ export class ReadIndex {
     for (const id of this.batches.splice(at, 1)[0]!.ids) this.readStates.push({ id, index });
   }
 
-  /** The leader's no-op is committed: reads that waited for that wait for a round now. */
+  /** Called when the leader's no-op is committed. Reads that were waiting for that now wait for a round. */
   releaseEarly(): void {
     for (const origin of this.early.splice(0)) this.accept(origin);
   }
 
-  /** Some read waits for a round that no heartbeat has carried yet. */
+  /** Returns true if a read is waiting for a round that no heartbeat has carried yet. */
   needsRound(): boolean {
     return this.waiting.length > 0 && this.waiting.at(-1)!.round === this.nextRound;
   }
 
   /**
-   * The round for the heartbeats that leave now: a new one if a read needs it. Otherwise the newest one without a
-   * quorum, because its heartbeats may have been lost, or 0.
+   * Returns the round for the heartbeats being sent now: a new one if a read needs it, otherwise the latest one without
+   * a quorum (its heartbeats may have been lost), otherwise 0.
    */
   roundToSend(): number {
     if (!this.needsRound())
@@ -118,7 +117,7 @@ export class ReadIndex {
     this.confirm();
   }
 
-  /** Answers the reads whose round a quorum of the configuration in effect has acknowledged. */
+  /** Answers the reads whose round has been acknowledged by a quorum of the current configuration. */
   confirm(): void {
     const round = jointIndex(this.member.configuration, (member) => this.acked.get(member) ?? 0);
     if (round <= this.confirmed) return;
@@ -132,7 +131,7 @@ export class ReadIndex {
     return this.unsent.length > 0;
   }
 
-  /** Everything unsent leaves for the leader as one batch. */
+  /** Sends all unsent reads to the leader as one batch. */
   sendBatch(to: MemberId, now: number): void {
     const { id: from, term } = this.member;
     this.context++;
@@ -141,19 +140,22 @@ export class ReadIndex {
     this.member.send({ type: 'read-index', from, to, term, context: this.context });
   }
 
-  /** Gives up batches sent at or before this tick: question or answer was lost. */
+  /** Aborts batches sent at or before this tick, because the request or the response was lost. */
   expire(sentAtOrBefore: number): void {
     const end = this.batches.findIndex((batch) => batch.sentAt > sentAtOrBefore);
     for (const { ids } of this.batches.splice(0, end < 0 ? this.batches.length : end)) this.abortedReads.push(...ids);
   }
 
-  /** This member follows another leader, or none: the old one will not answer any more. */
+  /** Aborts all pending reads, because the previous leader will no longer answer them. */
   onLeaderChange(): void {
     this.expire(Infinity);
     this.abortedReads.push(...this.unsent.splice(0));
   }
 
-  /** This leader's term is over. Round numbers continue, so that late answers cannot confirm rounds of a later term. */
+  /**
+   * Called when this leader's term ends. Round numbers keep increasing, so that late responses cannot confirm rounds of
+   * a later term.
+   */
   onTermEnd(): void {
     for (const origin of [...this.waiting.splice(0).map((read) => read.origin), ...this.early.splice(0)])
       if ('id' in origin) this.abortedReads.push(origin.id);
@@ -174,7 +176,7 @@ export class ReadIndex {
 
   private accept(origin: Origin): void {
     const { log, leadsFrom } = this.member;
-    // Before its no-op is committed a leader does not know the newest commit index (thesis 6.4, step 1).
+    // Until its no-op is committed, a leader does not know the latest commit index (thesis 6.4, step 1).
     if (log.committed < leadsFrom) this.early.push(origin);
     else this.waiting.push({ origin, index: log.committed, round: this.nextRound });
   }
@@ -187,7 +189,7 @@ export class ReadIndex {
     }
   }
 
-  /** Answers may overtake each other: only the highest counts. */
+  /** Responses may arrive out of order, so only the highest round counts. */
   private acknowledge(member: MemberId, round: number): void {
     if (round > (this.acked.get(member) ?? 0)) this.acked.set(member, round);
   }

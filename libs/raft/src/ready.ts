@@ -5,7 +5,7 @@ import type { HardState, Snapshot } from './storage';
 
 export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 
-/** For showing and routing; not persisted. */
+/** Volatile state for display and routing. It is not persisted. */
 export interface SoftState {
   readonly role: Role;
   readonly leader: MemberId | null;
@@ -18,8 +18,8 @@ export interface ReadState {
 }
 
 /**
- * Names one write. `index` and `term` are where the log ended when the write was handed out. A receipt acknowledges its
- * own write and all before it; whatever of that was overwritten in the meantime is not counted.
+ * Identifies one write. `index` and `term` are the log's last position when the write was handed out. A receipt
+ * acknowledges its own write and all earlier ones, except for entries that have since been overwritten.
  */
 export interface StorageReceipt {
   readonly sequence: number;
@@ -28,25 +28,25 @@ export interface StorageReceipt {
 }
 
 /**
- * Work for the driver. Write `hardState`, `snapshot` and `entries`, in that order and in the order of the Readys;
- * send `messages` at any time (those that need something durable are kept back by the core until it is).
+ * Work for the driver. Write `hardState`, `snapshot` and `entries` in that order, and process Readys in order.
+ * `messages` may be sent at any time, because the core holds back any that depend on a write until it is durable.
  */
 export interface Ready {
   readonly softState: SoftState | null;
-  /** Present when it changed. Changes of `commit` alone need not be synced. */
+  /** Set only if it changed. A change to `commit` alone need not be synced. */
   readonly hardState: HardState | null;
-  /** Writing index i discards everything the storage holds from i on. */
+  /** Writing index i discards everything in the storage from i onward. */
   readonly entries: readonly Entry[];
-  /** To be installed into the state machine and the log before any later entry is written. */
+  /** Must be installed into the state machine and the log before any later entry is written. */
   readonly snapshot: Snapshot | null;
-  /** False when nothing here has to survive a crash before the driver goes on. */
+  /** False if nothing here needs to be durable before the driver continues. */
   readonly mustSync: boolean;
-  /** To be handed to `markPersisted` once all of the above is durable; null when nothing awaits that. */
+  /** Pass this to `markPersisted` once all of the above is durable. Null if there is nothing to wait for. */
   readonly receipt: StorageReceipt | null;
   readonly messages: readonly Message[];
-  /** Committed and durable here: to be applied in order, each exactly once, then reported with `markApplied`. */
+  /** Entries that are committed and durable here. Apply them in order, exactly once, then call `markApplied`. */
   readonly committed: readonly Entry[];
   readonly readStates: readonly ReadState[];
-  /** Reads that will never be answered because leadership changed or the leader is silent; ask again. */
+  /** Reads that will never be answered, because leadership changed or the leader did not respond. Retry them. */
   readonly abortedReads: readonly number[];
 }

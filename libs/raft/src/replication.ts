@@ -5,8 +5,8 @@ import type { Progress } from './progress';
 import type { RaftState } from './raft-state';
 
 /**
- * Sends every member the entries that it lacks, as far as its window allows. Runs once for each Ready, so that
- * proposals made in between share a message.
+ * Sends each member the entries that it lacks, as far as its window allows. Runs once per Ready, so that proposals made
+ * in between share a message.
  */
 export function replicate(raft: RaftState): void {
   for (const [member, progress] of raft.progress) {
@@ -21,8 +21,8 @@ function replicateTo(raft: RaftState, member: MemberId, progress: Progress): voi
   while (progress.next <= last && !progress.inflights.full()) {
     if (!sendAppend(raft, member, progress, true)) return;
   }
-  // An empty append tells a lagging commit index, and finds out whether messages in flight were lost: the member
-  // refuses it if there is a gap, and acknowledges everything otherwise. Either empties a stuck window.
+  // An empty append updates a lagging commit index and detects lost messages: the member rejects it if there is a gap,
+  // and otherwise acknowledges everything. Either response clears a stuck window.
   const owesCommit = progress.owesCommit(raft.log.committed) && !progress.inflights.full();
   if (progress.nudged || owesCommit) sendAppend(raft, member, progress, false);
 }
@@ -47,7 +47,7 @@ function sizeOf(entries: readonly Entry[]): number {
   return size;
 }
 
-/** Not to a silent member: a snapshot is expensive, and would only be lost. */
+/** Skips an inactive member, because a snapshot is expensive and would probably be lost. */
 function sendSnapshot(raft: RaftState, to: MemberId, progress: Progress): boolean {
   if (!progress.recentActive) return false;
   const snapshot = raft.log.snapshotToSend();
@@ -61,7 +61,7 @@ function sendSnapshot(raft: RaftState, to: MemberId, progress: Progress): boolea
 export function broadcastHeartbeat(raft: RaftState, context: number): void {
   for (const [to, progress] of raft.progress) {
     if (to === raft.id) continue;
-    // Never beyond what this member is known to hold: its log may still differ from ours after that.
+    // Cap the commit index at the member's match index, because its log may still differ from ours after that.
     const commit = Math.min(progress.match, raft.log.committed);
     raft.send({ type: 'heartbeat', from: raft.id, to, term: raft.term, commit, context });
     progress.sentCommit = Math.max(progress.sentCommit, commit);

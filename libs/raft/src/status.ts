@@ -8,7 +8,7 @@ import type { Role } from './ready';
 export interface MemberStatus {
   readonly member: MemberId;
   readonly state: ProgressState;
-  /** The member is known to hold everything up to here, durably. */
+  /** The member is known to have durably stored everything up to this index. */
   readonly match: number;
   readonly next: number;
   readonly learner: boolean;
@@ -27,16 +27,16 @@ export interface Status {
   readonly leader: MemberId | null;
   readonly firstIndex: number;
   readonly lastIndex: number;
-  /** Up to here this member's own log is durable. */
+  /** The highest index that is durable in this member's own log. */
   readonly stableIndex: number;
   readonly commit: number;
   readonly applied: number;
   readonly uncommittedSize: number;
   readonly configuration: Configuration;
-  /** Where `configuration` stands in the log; it is committed when `commit` has reached it. */
+  /** The log index of `configuration`. It is committed once `commit` reaches this index. */
   readonly configurationIndex: number;
   readonly transferee: MemberId | null;
-  /** Empty unless this member leads. */
+  /** Empty unless this member is the leader. */
   readonly progress: readonly MemberStatus[];
 }
 

@@ -2,7 +2,7 @@ import type { Configuration } from './configuration';
 import type { Entry, Position } from './entry';
 import type { MemberId } from './identity';
 
-/** What a member must never forget. `commit` is a hint: losing it costs time, never safety. */
+/** The state that a member must persist. `commit` is only a hint: losing it costs time, but never safety. */
 export interface HardState {
   readonly term: number;
   readonly vote: MemberId | null;
@@ -12,34 +12,37 @@ export interface HardState {
 /** The state machine as of (`index`, `term`), with the configuration in effect there. */
 export interface Snapshot extends Position {
   readonly configuration: Configuration;
-  /** Opaque to the core: the state itself, or the name of something the driver streams by its own means. */
+  /** Opaque to the core. Either the state itself, or a reference to data that the driver transfers separately. */
   readonly data: Uint8Array;
 }
 
 export interface InitialState {
   readonly hardState: HardState;
   /**
-   * The newest configuration the caller knows from outside the log: the snapshot's, or the applied state's, or (index 0)
-   * the one the cluster was formed with. The core adds what the log says after `configurationIndex`.
+   * The latest configuration that the caller knows from outside the log: the snapshot's, the applied state's, or the
+   * cluster's initial one (index 0). The core adds any configurations in the log after `configurationIndex`.
    */
   readonly configuration: Configuration;
   readonly configurationIndex: number;
 }
 
 /**
- * What the core reads of the durable log. It never writes: entries reach the storage through `Ready`, and after
- * `markPersisted` they must be readable here. All calls are synchronous; entries are shared, never copied or changed.
+ * The core's read-only view of the durable log. Entries reach the storage through `Ready`, and must be readable here
+ * after `markPersisted`. All calls are synchronous. Entries are shared, and are never copied or modified.
  */
 export interface LogStorage {
   initialState(): InitialState;
-  /** The first index still held; one more than the last index compacted away. 1 for a log that was never compacted. */
+  /** The first available index, which is one past the last compacted index. 1 if the log has never been compacted. */
   firstIndex(): number;
   /** `firstIndex() - 1` for an empty log. */
   lastIndex(): number;
-  /** The term at `index`, known from `firstIndex() - 1` to `lastIndex()`; undefined outside. */
+  /** Returns the term at `index`, for indexes from `firstIndex() - 1` to `lastIndex()`, and undefined otherwise. */
   term(index: number): number | undefined;
-  /** Entries from `lo` up to but not including `hi`: as many as fit into `maxSize` bytes, and at least one. */
+  /** Returns the entries in [`lo`, `hi`) that fit in `maxSize` bytes, and at least one. */
   entries(lo: number, hi: number, maxSize: number): readonly Entry[];
-  /** A snapshot that reaches at least `firstIndex() - 1`; null when none can be given now (asked again later). */
+  /**
+   * Returns a snapshot that covers at least `firstIndex() - 1`, or null if none is available yet. The core asks again
+   * later.
+   */
   snapshot(): Snapshot | null;
 }

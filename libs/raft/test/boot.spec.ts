@@ -26,8 +26,8 @@ function boot(entries: readonly Entry[], options: Partial<RaftOptions> = {}, com
   return new RawNode({ id: '1', storage, random: () => 0, ...options });
 }
 
-describe('a member that starts', () => {
-  it('counts by the newest configuration in its log, though its commit index was lost', () => {
+describe('a member at startup', () => {
+  it('uses the latest configuration in its log, even if its commit index was lost', () => {
     const node = boot([changedTo(['1', '2'], 1), changedTo(['1', '2', '4'], 2)]);
     expect(node.status()).toMatchObject({
       commit: 0,
@@ -38,7 +38,7 @@ describe('a member that starts', () => {
     expect(node.configurationAt(0)).toEqual(formedWith);
   });
 
-  it('starts from the configuration of its snapshot when the log before it is gone', () => {
+  it("uses its snapshot's configuration when the earlier log has been compacted", () => {
     const storage = new MemoryStorage(formedWith);
     storage.install({ index: 7, term: 1, configuration: configuration(['1', '9']), data: new Uint8Array(0) });
     storage.append([{ type: 'no-op', index: 8, term: 1 }]);
@@ -48,7 +48,7 @@ describe('a member that starts', () => {
     expect(node.configurationAt(6)).toBeUndefined();
   });
 
-  it('raises its commit index to what is applied, and hands out only what follows', () => {
+  it('raises its commit index to the applied index, and hands out only later entries', () => {
     const entries: Entry[] = [1, 2, 3].map((index) => ({ type: 'no-op', index, term: 1 }));
     const node = boot(entries, { applied: 2 });
     expect(node.status()).toMatchObject({ commit: 2, applied: 2 });
@@ -56,15 +56,15 @@ describe('a member that starts', () => {
     expect(again.ready().committed.map((entry) => entry.index)).toEqual([2, 3]);
   });
 
-  it('takes a commit index beyond its log for the hint it is', () => {
+  it('caps a stored commit index at the end of its log', () => {
     expect(boot([{ type: 'no-op', index: 1, term: 1 }], {}, 9).status().commit).toBe(1);
   });
 
-  it('refuses a state machine that is ahead of the log', () => {
+  it('rejects a state machine that is ahead of the log', () => {
     expect(() => boot([], { applied: 5 })).toThrow(RaftInvariantError);
   });
 
-  it('refuses a log that is newer than the stored term', () => {
+  it('rejects a log whose last term is higher than the stored term', () => {
     expect(() => boot([{ type: 'no-op', index: 1, term: 2 }])).toThrow('the stored term is 1');
   });
 
@@ -77,11 +77,11 @@ describe('a member that starts', () => {
     ['maxApplyingSize', { maxApplyingSize: 0 }],
     ['maxUncommittedSize', { maxUncommittedSize: -1 }],
     ['candidacyTicks', { candidacyTicks: 0 }],
-  ])('refuses options that cannot work: %s', (name, options) => {
+  ])('rejects an invalid option: %s', (name, options) => {
     expect(() => boot([], options)).toThrow(name);
   });
 
-  it('takes an option given as undefined for one that is not given', () => {
+  it('uses the default for an option that is set to undefined', () => {
     const options = ['applied', 'electionTicks', 'heartbeatTicks', 'candidacyTicks', 'preVote', 'checkQuorum'];
     const limits = ['maxSizePerMsg', 'maxApplyingSize', 'maxUncommittedSize', 'maxInflightMsgs', 'maxInflightBytes'];
     const given = { id: '1', storage: new MemoryStorage(formedWith), random: () => 0 };
@@ -90,7 +90,7 @@ describe('a member that starts', () => {
     expect(Object.values(withDefaults({ ...given, ...nothing }))).not.toContain(undefined);
   });
 
-  it('stops at the last term rather than count beyond what is exact, and no message goes beyond it either', () => {
+  it('stops at the highest safe term, and sends no message beyond it', () => {
     const at = (term: number) => {
       const storage = new MemoryStorage(formedWith);
       storage.setHardState({ term, vote: null, commit: 0 });
@@ -116,14 +116,14 @@ describe('a member that starts', () => {
   });
 });
 
-describe('a member that has lost what it acknowledged', () => {
-  it('stops when told to commit what it does not have', () => {
+describe('a member that detects lost entries', () => {
+  it('throws when told to commit entries that it does not have', () => {
     const node = boot([]);
     const heartbeat = { type: 'heartbeat', from: '2', to: '1', term: 1, commit: 4, context: 0 } as const;
     expect(() => node.step(heartbeat)).toThrow(EntriesLost);
   });
 
-  it('stops when the leader has lost what is committed', () => {
+  it('throws when the leader has lost committed entries', () => {
     const node = boot([{ type: 'no-op', index: 1, term: 1 }], { applied: 1 });
     const entries: Entry[] = [{ type: 'no-op', index: 1, term: 2 }];
     const append = {

@@ -5,7 +5,7 @@ import ts from 'typescript';
 const library = resolve(__dirname, '..');
 const planted = join(library, 'src', 'planted.ts');
 
-/** Compiles one planted file of the library (never written to disk) with the library's own tsconfig. */
+/** Compiles an in-memory source file as part of the library, with the library's own tsconfig. */
 function errorsIn(source: string, others: ts.CompilerOptions = {}): readonly string[] {
   const read = ts.readConfigFile(join(library, 'tsconfig.json'), (path) => ts.sys.readFile(path));
   const options = { ...ts.parseJsonConfigFileContent(read.config, ts.sys, library).options, ...others };
@@ -18,8 +18,8 @@ function errorsIn(source: string, others: ts.CompilerOptions = {}): readonly str
   return ts.getPreEmitDiagnostics(program).map((one) => ts.flattenDiagnosticMessageText(one.messageText, ' '));
 }
 
-describe('the library reaches nothing outside itself', () => {
-  it('compiles a file that only computes', () => {
+describe('the library has no access to I/O', () => {
+  it('compiles a file that is pure computation', () => {
     expect(errorsIn("import { nodeOf } from './identity';\nexport const node: string = nodeOf('1#a');\n")).toEqual([]);
   });
 
@@ -29,13 +29,13 @@ describe('the library reaches nothing outside itself', () => {
     ['the process', 'export const exit = () => process.exit(1);\n'],
     ['the console', "export const say = () => console.log('x');\n"],
     ['the network', "export const get = () => fetch('http://127.0.0.1');\n"],
-    ['the clock of the browser', 'export const now = () => performance.now();\n'],
+    ['the performance clock', 'export const now = () => performance.now();\n'],
     ['Node buffers', "export const bytes = () => Buffer.from('x');\n"],
-  ])('does not compile a file that reaches %s', (_, source) => {
+  ])('does not compile a file that uses %s', (_, source) => {
     expect(errorsIn(source).join('\n')).toMatch(/Cannot find (name|module)/);
   });
 
-  it('is held back by its tsconfig and by nothing else: with the types of Node the same file compiles', () => {
+  it("is restricted only by its tsconfig: the same file compiles with Node's types", () => {
     const source =
       "import { readFileSync } from 'node:fs';\nexport const read = () => [readFileSync, process, console];\n";
     expect(errorsIn(source)).not.toEqual([]);
@@ -43,7 +43,10 @@ describe('the library reaches nothing outside itself', () => {
   });
 });
 
-/** Types let these through: they are part of the language. ESLint is a module, so it runs in a process of its own. */
+/**
+ * The type checker allows these because they are language built-ins. ESLint is an ES module, so it runs in a separate
+ * process.
+ */
 const linter = `
   import { ESLint } from 'eslint';
   const eslint = new ESLint();
@@ -56,19 +59,19 @@ const linter = `
   console.log(JSON.stringify(rules));
 `;
 
-/** The rules that each of these texts would break, were it a file of the library. */
+/** Returns the lint rules that each source would break if it were a file in the library. */
 function rulesBrokenBy(sources: readonly string[]): readonly string[][] {
   const call = ['--input-type=module', '--eval', linter, JSON.stringify(sources)];
   return JSON.parse(execFileSync(process.execPath, call, { cwd: resolve(library, '..', '..'), encoding: 'utf8' }));
 }
 
-describe('what the language itself offers is held back by lint', () => {
+describe('lint rules ban non-deterministic language built-ins', () => {
   const violations: readonly (readonly [string, string, string])[] = [
-    ['the date', 'export const now = () => Date.now();\n', 'no-restricted-globals'],
-    ['the date under another name', 'const Clock = Date;\nexport const now = new Clock(0);\n', 'no-restricted-globals'],
+    ['Date', 'export const now = () => Date.now();\n', 'no-restricted-globals'],
+    ['Date under another name', 'const Clock = Date;\nexport const now = new Clock(0);\n', 'no-restricted-globals'],
     ['promises', 'export const later = Promise.resolve(1);\n', 'no-restricted-globals'],
-    ['chance', 'export const dice = () => Math.random();\n', 'no-restricted-properties'],
-    ['chance taken out of Math', 'export const { random } = Math;\n', 'no-restricted-properties'],
+    ['Math.random', 'export const dice = () => Math.random();\n', 'no-restricted-properties'],
+    ['random destructured from Math', 'export const { random } = Math;\n', 'no-restricted-properties'],
     ['async', 'export async function wait(): Promise<void> {}\n', 'no-restricted-syntax'],
     ['async arrows', 'export const wait = async () => 1;\n', 'no-restricted-syntax'],
     ['await', 'export const one = await (1 as unknown);\n', 'no-restricted-syntax'],
@@ -80,7 +83,7 @@ describe('what the language itself offers is held back by lint', () => {
     broken = rulesBrokenBy([innocent, ...violations.map(([, source]) => source)]);
   });
 
-  it('has nothing against a file that only computes', () => {
+  it('accepts a file that is pure computation', () => {
     expect(broken[0]).toEqual([]);
   });
 

@@ -1,6 +1,6 @@
 import { LabCluster, seeded } from './lab/lab-cluster';
 
-/** Elections, loss, delay, crashes and snapshots; returns all that an observer could see. */
+/** Runs elections, message loss, delays, crashes and snapshots, and returns everything observable. */
 function history(seed: number): string {
   const cluster = new LabCluster(5, seed);
   const random = seeded(seed + 1);
@@ -21,7 +21,7 @@ function history(seed: number): string {
   return JSON.stringify(seen);
 }
 
-it('runs the same way every time under the same random source, and differently under another', () => {
+it('runs identically with the same random seed, and differently with another', () => {
   const first = history(21);
   expect(history(21)).toBe(first);
   expect(history(22)).not.toBe(first);

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { configuration, MemoryStorage, RawNode } from '@config-guardian/raft';
 import type { Entry, Message } from '@config-guardian/raft';
 
-/** The whole of a driver, for a group of one. The loop is the one that DESIGN.md shows, to the letter. */
-test('a driver is ten lines: write, send, apply and say so while there is work', () => {
+/** A complete driver for a single-node group. The loop is exactly the one shown in DESIGN.md. */
+test('a driver takes ten lines: write, send, apply and advance while there is work', () => {
   const storage = new MemoryStorage(configuration(['n1#a']));
   const node = new RawNode({ id: 'n1#a', storage, random: () => 0.5 });
   const applied: string[] = [];

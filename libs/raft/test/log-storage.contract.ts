@@ -2,10 +2,10 @@ import type { CommandEntry, Configuration, LogStorage, Ready } from '@config-gua
 
 type Write = Pick<Ready, 'snapshot' | 'hardState' | 'entries'>;
 
-/** What the suite needs of a storage beside what the core reads: a way to write, and to forget. */
+/** The operations that the suite needs in addition to LogStorage: writing and compacting. */
 export interface WritableStorage extends LogStorage {
   write(ready: Write): void;
-  /** Forgets up to `index`, with a snapshot kept there. */
+  /** Stores a snapshot at `index` and compacts the log up to it. */
   compactAt(index: number): void;
 }
 
@@ -17,7 +17,7 @@ const command = (index: number, term: number): CommandEntry => ({
 });
 const written = (entries: Write['entries']): Write => ({ snapshot: null, hardState: null, entries });
 
-/** Every storage the core reads must pass this, wherever it keeps its bytes. */
+/** The contract that every LogStorage implementation must meet. */
 export function logStorageContract(name: string, make: (formedWith: Configuration) => WritableStorage): void {
   const formedWith = { voters: ['1', '2'], outgoing: [], learners: [], learnersNext: [], autoLeave: false };
   const aStorage = (...terms: number[]) => {
@@ -26,8 +26,8 @@ export function logStorageContract(name: string, make: (formedWith: Configuratio
     return storage;
   };
 
-  describe(`${name} as the storage of a log`, () => {
-    it('is empty at first, begins at 1, and knows what it was formed with', () => {
+  describe(`LogStorage contract: ${name}`, () => {
+    it('starts empty at index 1 with its initial configuration', () => {
       const storage = make(formedWith);
       expect([storage.firstIndex(), storage.lastIndex(), storage.term(0), storage.term(1)]).toEqual([
         1,
@@ -42,7 +42,7 @@ export function logStorageContract(name: string, make: (formedWith: Configuratio
       });
     });
 
-    it('gives back what was written, cut to a size but never to nothing', () => {
+    it('returns written entries up to a size limit, but always at least one', () => {
       const storage = aStorage(1, 1, 2);
       expect(storage.entries(1, 4, Infinity)).toEqual([command(1, 1), command(2, 1), command(3, 2)]);
       expect(storage.entries(2, 4, 1)).toEqual([command(2, 1)]);
@@ -50,20 +50,20 @@ export function logStorageContract(name: string, make: (formedWith: Configuratio
       expect(storage.term(3)).toBe(2);
     });
 
-    it('discards everything from the first written index on', () => {
+    it('discards everything from the first written index onward', () => {
       const storage = aStorage(1, 1, 1, 1);
       storage.write(written([command(2, 3)]));
       expect(storage.lastIndex()).toBe(2);
       expect(storage.entries(1, 3, Infinity)).toEqual([command(1, 1), command(2, 3)]);
     });
 
-    it('remembers term and vote', () => {
+    it('stores the term and vote', () => {
       const storage = aStorage(1);
       storage.write({ snapshot: null, hardState: { term: 4, vote: '2', commit: 1 }, entries: [] });
       expect(storage.initialState().hardState).toEqual({ term: 4, vote: '2', commit: 1 });
     });
 
-    it('forgets a prefix, but not the term just before what it keeps', () => {
+    it('compacts a prefix but keeps the term of the last compacted entry', () => {
       const storage = aStorage(1, 2, 3);
       storage.compactAt(2);
       expect([storage.firstIndex(), storage.lastIndex()]).toEqual([3, 3]);
@@ -72,9 +72,9 @@ export function logStorageContract(name: string, make: (formedWith: Configuratio
     });
 
     it.each([
-      ['replaces the log when it holds another entry there', 4, 4],
-      ['keeps the suffix when it holds the same position', 1, 3],
-    ])('takes a snapshot and %s', (_, term, lastIndex) => {
+      ["replaces the log if the snapshot's position is not in it", 4, 4],
+      ["keeps later entries if the snapshot's position is in the log", 1, 3],
+    ])('installs a snapshot and %s', (_, term, lastIndex) => {
       const storage = aStorage(1, 1, 1);
       const index = term === 4 ? 4 : 2;
       const snapshot = { index, term, configuration: formedWith, data: new Uint8Array(0) };

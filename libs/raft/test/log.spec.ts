@@ -14,7 +14,7 @@ const command = (index: number, term: number): Entry => ({
   data: new Uint8Array(index % 5),
 });
 
-/** A log of `terms`, of which the first `durable` are in the storage. */
+/** Builds a log with these terms, of which the first `durable` entries are in the storage. */
 function aLog(terms: readonly number[], durable: number): RaftLog {
   const entries = terms.map((term, at) => command(at + 1, term));
   const storage = new MemoryStorage(configuration(['1']));
@@ -29,8 +29,8 @@ const ascending = fc.array(fc.nat(3), { minLength: 1, maxLength: 12 }).map((step
   return steps.map((step) => (term += step > 1 ? 1 : 0));
 });
 
-describe('the log', () => {
-  it('reads the same wherever the storage ends and the unstable tail begins', () => {
+describe('RaftLog', () => {
+  it('returns the same slice wherever the storage ends and the unstable tail begins', () => {
     const scene = fc.tuple(ascending, fc.nat(12), fc.nat(12), fc.nat(12), fc.nat(200));
     fc.assert(
       fc.property(scene, ([terms, durable, from, length, maxSize]) => {
@@ -50,7 +50,7 @@ describe('the log', () => {
     );
   });
 
-  it('finds by conflict hints the last position two logs share, at most one probe a term', () => {
+  it('finds the last matching position through conflict hints, with at most one probe per term', () => {
     fc.assert(
       fc.property(ascending, ascending, fc.nat(12), (leaderTerms, followerTerms, shared) => {
         const common = leaderTerms.slice(0, shared);
@@ -79,8 +79,8 @@ describe('the log', () => {
   });
 });
 
-describe('the window of messages in flight', () => {
-  it('holds what was sent and not acknowledged, in messages and bytes, whatever the order of growth and release', () => {
+describe('Inflights', () => {
+  it('tracks unacknowledged messages and bytes through any order of sends and acknowledgements', () => {
     const actions = fc.array(fc.oneof(fc.record({ send: fc.nat(50) }), fc.record({ ack: fc.nat(40) })), {
       maxLength: 80,
     });
@@ -106,8 +106,8 @@ describe('the window of messages in flight', () => {
   });
 });
 
-describe('the unstable tail', () => {
-  it('lets go of what is durable, though something is always waiting behind it', async () => {
+describe('UnstableLog', () => {
+  it('releases durable entries even though the tail is never empty', async () => {
     setFlagsFromString('--expose-gc');
     const collect = runInNewContext('gc') as () => void;
     const log = new UnstableLog(1);
@@ -119,7 +119,7 @@ describe('the unstable tail', () => {
       log.markHandedOut(index);
       if (index > 10) log.markPersisted(index - 10);
     }
-    // A WeakRef holds its target until the turn in which it was made is over.
+    // A WeakRef keeps its target alive until the end of the turn in which it was created.
     await new Promise(setImmediate);
     collect();
     const held = dropped.filter((entry) => entry.deref() !== undefined).length;

@@ -22,7 +22,7 @@ const change: fc.Arbitrary<MembershipChange> = fc.record({
   transition: fc.constantFrom('auto' as const, 'joint' as const),
 });
 
-/** Every set of members that could decide something under this configuration. */
+/** Returns every set of members that forms a quorum under this configuration. */
 function deciding(of: Configuration): string[][] {
   const members = membersOf(of);
   const sets = Array.from({ length: 2 ** members.length }, (_, set) => members.filter((_m, at) => (set >> at) & 1));
@@ -35,7 +35,7 @@ const overlap = (one: Configuration, other: Configuration) =>
   deciding(one).every((set) => deciding(other).every((rival) => set.some((member) => rival.includes(member))));
 
 describe('membership changes', () => {
-  it('only ever leads from one configuration to another whose quorums all overlap with its own', () => {
+  it("produces only configurations whose quorums all overlap with the previous one's", () => {
     fc.assert(
       fc.property(start, change, (from, wanted) => {
         const next = applyChange(from, wanted);
@@ -59,7 +59,7 @@ describe('membership changes', () => {
     );
   });
 
-  it('never makes a member voter and learner at once', () => {
+  it('never makes a member both a voter and a learner', () => {
     fc.assert(
       fc.property(start, change, (from, wanted) => {
         const next = applyChange(from, wanted);

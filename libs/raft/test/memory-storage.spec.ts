@@ -11,7 +11,7 @@ logStorageContract('memory', (formedWith: Configuration) => {
   return Object.assign(storage, { compactAt });
 });
 
-it('refuses a gap in the log', () => {
+it('rejects a gap in the log', () => {
   const storage = new MemoryStorage();
   expect(() => storage.append([{ type: 'no-op', index: 2, term: 1 }])).toThrow('gap');
 });

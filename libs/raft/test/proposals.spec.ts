@@ -1,7 +1,7 @@
 import { configuration, entryOverhead, MemoryStorage, RawNode } from '@config-guardian/raft';
 import type { RaftOptions } from '@config-guardian/raft';
 
-/** A member that leads a group of three whose others never answer: nothing it is given is ever committed. */
+/** The leader of a three-member group whose followers never acknowledge, so nothing is ever committed. */
 function aLonelyLeader(options: Partial<RaftOptions> = {}): RawNode {
   const { node, work } = aMember(['1', '2', '3'], options);
   node.campaign();
@@ -26,14 +26,14 @@ function aMember(voters: readonly string[], options: Partial<RaftOptions> = {}) 
 
 const nothing = new Uint8Array(0);
 
-describe('a proposal', () => {
-  it('of no command is refused: it would have no entry of its own to wait for', () => {
+describe('propose', () => {
+  it('refuses an empty list of commands', () => {
     const leader = aLonelyLeader();
     expect(leader.propose([])).toEqual({ ok: false, reason: 'no-commands' });
     expect(leader.status()).toMatchObject({ lastIndex: 1, uncommittedSize: 0 });
   });
 
-  it('of empty commands weighs what its entries weigh', () => {
+  it('counts the entry overhead of empty commands against the uncommitted limit', () => {
     const leader = aLonelyLeader({ maxUncommittedSize: 10 * entryOverhead });
     expect(leader.propose(Array(10).fill(nothing))).toMatchObject({ ok: true });
     expect(leader.status().uncommittedSize).toBe(10 * entryOverhead);

@@ -8,7 +8,7 @@ const acks = fc.dictionary(fc.constantFrom(...names), fc.nat(9));
 const votes = fc.dictionary(fc.constantFrom(...names), fc.boolean()).map((all) => new Map(Object.entries(all)));
 const ackOf = (all: Record<string, number>) => (member: string) => all[member] ?? 0;
 
-/** By definition: is there a set of more than half of `of`, all of which satisfy this? */
+/** Brute force: returns true if some majority of `members` satisfies the predicate. */
 function someMajority(of: readonly string[], satisfies: (member: string) => boolean): boolean {
   if (of.length === 0) return true;
   for (let set = 0; set < 2 ** of.length; set++) {
@@ -18,7 +18,7 @@ function someMajority(of: readonly string[], satisfies: (member: string) => bool
   return false;
 }
 
-/** By definition: is there a way in which those who have not voted yet could make a majority? */
+/** Brute force: returns true if the members that have not voted yet could still produce a majority. */
 function couldWin(of: readonly string[], cast: ReadonlyMap<string, boolean>): boolean {
   return someMajority(of, (member) => cast.get(member) !== false);
 }
@@ -36,7 +36,7 @@ describe('quorum arithmetic against brute force, up to seven voters', () => {
     );
   });
 
-  it('commits in a joint configuration what a majority of each half has acknowledged', () => {
+  it('commits in a joint configuration only what a majority of each half has acknowledged', () => {
     fc.assert(
       fc.property(voters, half, acks, (incoming, outgoing, all) => {
         const index = jointIndex({ voters: incoming, outgoing }, ackOf(all));
@@ -49,7 +49,7 @@ describe('quorum arithmetic against brute force, up to seven voters', () => {
     );
   });
 
-  it('wins with a majority in every half, loses when that has become impossible, waits otherwise', () => {
+  it('wins with a majority in every half, loses once that is impossible, and is pending otherwise', () => {
     fc.assert(
       fc.property(voters, half, votes, (incoming, outgoing, cast) => {
         const halves = [incoming, outgoing];
@@ -63,7 +63,7 @@ describe('quorum arithmetic against brute force, up to seven voters', () => {
     );
   });
 
-  it('is not moved by acknowledgements and votes of others than the voters', () => {
+  it('ignores acknowledgements and votes from non-voters', () => {
     fc.assert(
       fc.property(voters, acks, votes, (of, all, cast) => {
         const own = Object.fromEntries(Object.entries(all).filter(([member]) => of.includes(member)));
@@ -74,7 +74,7 @@ describe('quorum arithmetic against brute force, up to seven voters', () => {
     );
   });
 
-  it('never lets two disjoint sets of voters decide', () => {
+  it('never lets two disjoint sets of voters both form a majority', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 7 }), (size) => {
         expect(majorityOf(size) * 2).toBeGreaterThan(size);

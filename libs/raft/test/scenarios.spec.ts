@@ -5,7 +5,7 @@ import { transcribe } from './scenario/script';
 const folder = join(__dirname, 'scenarios');
 const names = readdirSync(folder).filter((name) => name.endsWith('.txt'));
 
-/** `UPDATE_TRANSCRIPTS=1` writes the transcripts anew; read every difference before you commit it. */
+/** `UPDATE_TRANSCRIPTS=1` regenerates the transcripts. Review every difference before committing it. */
 describe('scenarios', () => {
   test.each(names)('%s', (name) => {
     const file = join(folder, name);

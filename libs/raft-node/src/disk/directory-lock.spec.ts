@@ -17,7 +17,7 @@ import { lockDirectory, startOf, watchLock } from './directory-lock';
 import { DirectoryInUse } from './file-system';
 import { RealFileSystem } from './real-file-system';
 
-describe('the lock of a data directory', () => {
+describe('lockDirectory', () => {
   let world: ReturnType<typeof aTemporaryDirectory>;
 
   beforeEach(() => {
@@ -29,7 +29,7 @@ describe('the lock of a data directory', () => {
   const path = (): string => join(world.directory, 'lock');
   const owner = (): Record<string, unknown> => JSON.parse(readFileSync(path(), 'utf8')) as Record<string, unknown>;
 
-  /** Leaves a lock whose owner is changed, and was last seen `secondsAgo`. */
+  /** Writes a lock file with modified owner fields and a last heartbeat `secondsAgo` seconds ago. */
   async function aLockOf(change: Record<string, unknown>, secondsAgo = 0): Promise<void> {
     const unlock = await lockDirectory(world.directory);
     const content = JSON.stringify({ ...owner(), ...change });
@@ -39,18 +39,20 @@ describe('the lock of a data directory', () => {
     utimesSync(path(), at, at);
   }
 
-  it('says that the disk is full, and leaves nothing there', async () => {
+  it('reports a full disk and leaves no files behind', async () => {
     const write = jest.spyOn(fs, 'writeFileSync').mockImplementationOnce((path) => {
       closeSync(openSync(path as string, 'w'));
       throw Object.assign(new Error('ENOSPC: no space left on device, write'), { code: 'ENOSPC' });
     });
-    await expect(lockDirectory(world.directory)).rejects.toThrow(/disk of .* is full: make room in DATA_DIR/);
+    await expect(lockDirectory(world.directory)).rejects.toThrow(
+      /disk that holds .* is full: free up space in DATA_DIR/,
+    );
     expect(readdirSync(world.directory)).toEqual([]);
     write.mockRestore();
     (await lockDirectory(world.directory))();
   });
 
-  it('goes to one opener, and to the next when it is given back', async () => {
+  it('grants the lock to one caller at a time', async () => {
     const unlock = await lockDirectory(world.directory);
     await expect(lockDirectory(world.directory)).rejects.toThrow(DirectoryInUse);
     await expect(lockDirectory(world.directory)).rejects.toThrow(`in use by process ${process.pid}`);
@@ -59,14 +61,14 @@ describe('the lock of a data directory', () => {
     expect(readdirSync(world.directory)).toEqual([]);
   });
 
-  it('goes to one of many that ask at the same moment', async () => {
+  it('grants the lock to exactly one of several concurrent callers', async () => {
     await aLockOf({ pid: 2 ** 22 + 1, token: 'dead' });
     const outcomes = await Promise.allSettled(Array.from({ length: 8 }, () => lockDirectory(world.directory)));
     expect(outcomes.filter(({ status }) => status === 'fulfilled')).toHaveLength(1);
     expect(readdirSync(world.directory)).toEqual(['lock']);
   });
 
-  it('is taken over without a hand from a process that was killed', async () => {
+  it('automatically takes over the lock of a killed process', async () => {
     const child = spawn(process.execPath, ['-e', 'setInterval(() => {}, 1000)']);
     await once(child, 'spawn');
     await aLockOf({ pid: child.pid, started: startOf(child.pid!), token: 'child' });
@@ -76,11 +78,11 @@ describe('the lock of a data directory', () => {
     (await lockDirectory(world.directory))();
   });
 
-  it('is waited for while its owner is being killed', async () => {
+  it('waits for an owner that is being killed', async () => {
     const child = spawn(process.execPath, ['-e', 'setInterval(() => {}, 1000)']);
     await once(child, 'spawn');
     await aLockOf({ pid: child.pid, started: startOf(child.pid!), token: 'child' });
-    // The clock stands still, so that the wait cannot end before the process is killed.
+    // Freeze the clock, so that the wait cannot time out before the process is killed.
     const now = jest.spyOn(performance, 'now').mockReturnValue(performance.now());
     const asked = lockDirectory(world.directory);
     setTimeout(() => child.kill('SIGKILL'), 100);
@@ -88,24 +90,24 @@ describe('the lock of a data directory', () => {
     now.mockRestore();
   });
 
-  it('is taken over when another process got the number of the dead one', async () => {
+  it("takes over the lock when the dead owner's PID has been reused", async () => {
     await aLockOf({ pid: process.ppid, started: '1', token: 'dead' });
     (await lockDirectory(world.directory))();
   });
 
-  it('is taken over from another container or boot when nobody touches it any more', async () => {
+  it('takes over a lock from another container or boot once its heartbeat has stopped', async () => {
     await aLockOf({ world: 'another boot', token: 'dead' }, 3600);
     (await lockDirectory(world.directory))();
   });
 
-  it('is not taken over from another container that goes on touching it', async () => {
+  it('does not take over a lock from another container that is still sending heartbeats', async () => {
     await aLockOf({ world: 'another container', token: 'alive' });
     const beat = setInterval(() => utimesSync(path(), new Date(), new Date()), 100);
     await expect(lockDirectory(world.directory)).rejects.toThrow(DirectoryInUse);
     clearInterval(beat);
   });
 
-  it('is lost by a process that stood still while another container took it, which is told and leaves it alone', async () => {
+  it('notifies a paused process that another container took its lock, and leaves the new lock alone', async () => {
     const lost: string[] = [];
     const unlock = await lockDirectory(world.directory, (message) => lost.push(message));
     const taken = JSON.stringify({ ...owner(), pid: 7, world: 'another container', token: 'taker' });
@@ -118,14 +120,14 @@ describe('the lock of a data directory', () => {
     expect(statSync(path()).mtimeMs).toBe(0);
   });
 
-  describe('after a pause', () => {
+  describe('after a process pause', () => {
     const pause = (ms: number): void => {
       const now = performance.now();
       jest.spyOn(performance, 'now').mockReturnValue(now + ms);
     };
     afterEach(() => jest.restoreAllMocks());
 
-    it('is looked at before anything is done or written, not only at the next beat', async () => {
+    it('checks the lock before any write, without waiting for the next heartbeat', async () => {
       const lost: string[] = [];
       const unlock = await lockDirectory(world.directory);
       const watch = watchLock(world.directory, (message) => lost.push(message))!;
@@ -142,7 +144,7 @@ describe('the lock of a data directory', () => {
       unlock();
     });
 
-    it('is lost, too, when the taker has come and gone', async () => {
+    it('treats the lock as lost even if the other process has already released it', async () => {
       const lost: string[] = [];
       const unlock = await lockDirectory(world.directory, (message) => lost.push(message));
       unlinkSync(path());
@@ -152,7 +154,7 @@ describe('the lock of a data directory', () => {
       unlock();
     });
 
-    it('stays with its owner when nobody took it', async () => {
+    it('keeps the lock if no other process took it', async () => {
       const unlock = await lockDirectory(world.directory);
       pause(3_600_000);
       expect(() => unlock.assertHeld()).not.toThrow();
@@ -160,13 +162,13 @@ describe('the lock of a data directory', () => {
     });
   });
 
-  it('is left to an owner on another host whose clock is behind, as long as patience there lasts', async () => {
+  it('waits longer for an owner on another host whose clock is behind', async () => {
     await aLockOf({ world: 'another-host pid:[1]', token: 'alive' }, 60);
     setTimeout(() => utimesSync(path(), new Date(Date.now() - 60_000), new Date(Date.now() - 55_000)), 7_000);
     await expect(lockDirectory(world.directory)).rejects.toThrow(DirectoryInUse);
   });
 
-  it('is taken over when a crash of the machine left it empty', async () => {
+  it('takes over a lock file that a machine crash left empty', async () => {
     writeFileSync(path(), '');
     utimesSync(path(), new Date(0), new Date(0));
     (await lockDirectory(world.directory))();

@@ -7,34 +7,35 @@ import { DirectoryInUse } from './file-system';
 
 const BEAT_MS = 1_000;
 const PATIENCE_MS = 5_000;
-/** A heartbeat from another host may be late, and its clock may differ, so its lock is watched for longer. */
+/** A lock from another host is watched for longer, because its heartbeat may be delayed and its clock may differ. */
 const PATIENCE_ELSEWHERE_MS = 10_000;
-/** Clocks of two hosts do not differ by this much, so a lock with an older heartbeat is abandoned. */
+/** Two hosts' clocks never differ by this much, so a lock with an older heartbeat is abandoned. */
 const ABANDONED_MS = 600_000;
-/** This soon after a heartbeat, nobody can have taken over the lock. */
+/** No other process can have taken over the lock within this time of a heartbeat. */
 const RECENT_MS = 2_500;
-/** A killed process is still there for a moment: the system takes back its memory first. */
+/** A killed process lingers briefly while the OS reclaims its memory. */
 const DYING_MS = 2_000;
 
 interface Owner {
   readonly token: string;
   readonly pid: number;
-  /** The start time of the process, as the kernel counts it: another process with the same number has another one. */
+  /** The process start time according to the kernel. It distinguishes processes that reuse a PID. */
   readonly started: string;
-  /** The kernel boot and the process namespace: only inside the same pair does a pid mean anything. */
+  /** The boot ID and PID namespace. A PID is meaningful only within the same pair. */
   readonly world: string;
 }
 
-/** Call it to unlock the directory. */
+/** Call this function to release the lock. */
 export type HeldLock = (() => void) & {
-  /** Throws if another process has taken the directory meanwhile. Usually costs only a comparison. */
+  /** Throws if another process has taken over the lock. Usually costs only one comparison. */
   assertHeld(): void;
 };
 
 /**
- * Node has no flock, so this is a lock file that names its owner. An owner in the same process namespace is looked up.
- * One elsewhere (another container on the same volume) is alive while it touches the file. The lock of a killed process
- * is taken over automatically. A process that was paused while another took the lock ends when it notices.
+ * Locks a directory with a lock file that names its owner, because Node has no flock. An owner in the same PID
+ * namespace is checked by its PID. An owner elsewhere (such as another container on the same volume) counts as alive
+ * while it keeps touching the file. A killed process's lock is taken over automatically. A process that was paused and
+ * lost its lock exits as soon as it notices.
  */
 export async function lockDirectory(
   directory: string,
@@ -61,14 +62,14 @@ export async function lockDirectory(
     moveAway(path, owner);
   }
   throw new DirectoryInUse(
-    `The directory ${directory} is being taken by another process: two nodes cannot share one data directory.`,
+    `The directory ${directory} is being locked by another process: two nodes cannot share one data directory.`,
   );
 }
 
 export const fullDisk = (directory: string): string =>
-  `The disk of ${directory} is full: make room in DATA_DIR and start this node again.`;
+  `The disk that holds ${directory} is full: free up space in DATA_DIR and restart this node.`;
 
-/** Creates the file with its content in one step, so that nobody can read an incomplete owner. */
+/** Creates the file and its content atomically, so that no process can read a partial owner record. */
 function createExclusively(path: string, owner: Owner): boolean {
   const draft = `${path}.${owner.token}`;
   try {
@@ -100,7 +101,7 @@ function hold(path: string, mine: Owner, onLost: (message: string) => void): Hel
   return Object.assign(unlock, { assertHeld: () => watch.assertHeld() });
 }
 
-/** Watches the lock of this process from a second thread; undefined if the directory is not locked. */
+/** Watches this process's lock from another thread. Returns undefined if the directory is not locked. */
 export function watchLock(directory: string, onLost: (message: string) => void = endAtOnce): LockWatch | undefined {
   const path = join(directory, 'lock');
   const owner = read(path);
@@ -116,8 +117,8 @@ export function watchLock(directory: string, onLost: (message: string) => void =
 }
 
 /**
- * The monotonic clock continues while a process is paused, so another process may have taken the lock during a gap
- * between checks.
+ * Detects a lost lock. The monotonic clock keeps running while a process is paused, so a gap between checks shows that
+ * another process may have taken the lock.
  */
 export class LockWatch {
   private checkedAt = performance.now();
@@ -129,10 +130,12 @@ export class LockWatch {
     private readonly onLost: (message: string) => void,
   ) {}
 
-  /** Throws, after calling `onLost`, if another process has the lock. Only a comparison if the last check is recent. */
+  /**
+   * Calls `onLost` and throws if another process has the lock. Costs only a comparison if the last check was recent.
+   */
   assertHeld(): void {
     if (!this.lost && performance.now() - this.checkedAt < RECENT_MS) return;
-    if (!this.check()) throw new DirectoryInUse(`${this.path} is no longer the lock of this process.`);
+    if (!this.check()) throw new DirectoryInUse(`This process no longer holds the lock ${this.path}.`);
   }
 
   check(): boolean {
@@ -140,20 +143,20 @@ export class LockWatch {
     const now = performance.now();
     const owner = read(this.path);
     const stoodStill = now - this.checkedAt >= PATIENCE_MS;
-    // After a gap, another owner may have come and gone, so only our own token proves anything. If the directory is
-    // gone, there is nothing to take.
+    // After a gap, another owner may have come and gone, so only our own token proves ownership. If the directory has
+    // been deleted, there is no lock to lose.
     if (typeof owner === 'object' ? owner.token === this.token : !stoodStill || !fs.existsSync(dirname(this.path))) {
       this.checkedAt = now;
       return true;
     }
     this.lost = true;
     const taken = typeof owner === 'object' ? `was taken by process ${owner.pid}` : `is ${owner}`;
-    this.onLost(`${this.path} ${taken} after this process stood still: it ends, and writes nothing any more.`);
+    this.onLost(`${this.path} ${taken} after this process was paused. Exiting without writing anything more.`);
     return false;
   }
 }
 
-/** An orderly stop is impossible: it would write to files that belong to another process now. */
+/** A graceful shutdown is not possible, because it would write to files that now belong to another process. */
 function endAtOnce(message: string): void {
   fs.writeSync(2, `${JSON.stringify({ level: 60, time: Date.now(), msg: 'the node must stop', err: message })}\n`);
   process.kill(process.pid, 'SIGKILL');
@@ -168,7 +171,8 @@ function read(path: string): Owner | 'missing' | 'unreadable' {
 }
 
 /**
- * Two processes may find the same dead owner. If one of them moves a live lock away, it puts it back and tries again.
+ * Removes a stale lock. Two processes may find the same dead owner, so if this one accidentally moves a live lock, it
+ * puts it back and retries.
  */
 function moveAway(path: string, judged: Owner | 'unreadable'): void {
   const aside = `${path}.${randomUUID()}.stale`;
@@ -185,7 +189,7 @@ function moveAway(path: string, judged: Owner | 'unreadable'): void {
     try {
       fs.linkSync(aside, path);
     } catch {
-      // A third process took the free name in between; its lock stands.
+      // A third process created a lock in the meantime, and that lock wins.
     }
   }
   fs.unlinkSync(aside);
@@ -220,7 +224,10 @@ function touchedAt(path: string): number | undefined {
   return fs.statSync(path, { throwIfNoEntry: false })?.mtimeMs;
 }
 
-/** The start time of a process; undefined if it is not running. Without /proc, it is the same for all. */
+/**
+ * Returns a process's start time, or undefined if it is not running. Without /proc, returns the same value for every
+ * running process.
+ */
 export function startOf(pid: number): string | undefined {
   try {
     const stat = fs.readFileSync(`/proc/${pid}/stat`, 'latin1');

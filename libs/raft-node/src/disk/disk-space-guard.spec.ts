@@ -4,21 +4,21 @@ import { DiskSpaceLow, DiskSpaceGuard } from './disk-space-guard';
 
 const MiB = 2 ** 20;
 
-describe('the room for copies of the state', () => {
+describe('DiskSpaceGuard', () => {
   const left = (free: number): void =>
     void jest.spyOn(fs, 'statfs').mockResolvedValue({ bavail: free / 4096, bsize: 4096 } as StatsFs);
   afterEach(() => jest.restoreAllMocks());
 
-  it('ends where the log would lack its own', async () => {
+  it('rejects a write that would use the space reserved for the log', async () => {
     const room = new DiskSpaceGuard('/data');
     left(80 * MiB);
     await room.reserve(10 * MiB);
     left(70 * MiB);
     await expect(room.reserve(10 * MiB)).rejects.toThrow(DiskSpaceLow);
-    await expect(room.reserve(10 * MiB)).rejects.toThrow('has 70 MiB left, and 64 MiB are for the log');
+    await expect(room.reserve(10 * MiB)).rejects.toThrow('has 70 MiB free, and 64 MiB are reserved for the log');
   });
 
-  it('lets in what is small, on a small disk too, and not much of it', async () => {
+  it('allows a few small writes even on a nearly full disk', async () => {
     left(MiB);
     const room = new DiskSpaceGuard('/data');
     for (let n = 0; n < 3; n += 1) await room.reserve(MiB);

@@ -44,9 +44,11 @@ class RealFile implements OpenFile {
   }
 }
 
-/** The operating system's files through blocking calls: see DESIGN.md for why not the thread pool. */
+/**
+ * The operating system's file system, accessed with blocking calls. DESIGN.md explains why it avoids the thread pool.
+ */
 export class RealFileSystem implements FileSystem {
-  /** `held`: the lock of the directory. Nothing is written any more after it is lost. */
+  /** `directoryLock` is checked before each write, so nothing is written after the lock is lost. */
   constructor(private readonly held?: Lock) {}
 
   makeDirectory(directory: string): void {
@@ -80,7 +82,7 @@ export class RealFileSystem implements FileSystem {
   }
 
   syncDirectory(directory: string): void {
-    // Windows has no handle to a directory, and needs none: NTFS journals its names.
+    // Windows cannot open a directory handle and does not need to, because NTFS journals its metadata.
     if (process.platform === 'win32') return;
     const descriptor = fs.openSync(directory, 'r');
     try {

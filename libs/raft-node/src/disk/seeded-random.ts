@@ -1,4 +1,4 @@
-/** mulberry32: the same seed gives the same numbers in [0, 1) everywhere. */
+/** The mulberry32 generator. The same seed produces the same numbers in [0, 1) on every platform. */
 export function seededRandom(seed: number): () => number {
   let state = seed | 0;
   return () => {

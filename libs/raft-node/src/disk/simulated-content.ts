@@ -1,6 +1,6 @@
 const SECTOR = 512;
 
-/** The bytes of one simulated file: in the page cache, which programs read, on the disk, and on their way there. */
+/** The contents of one simulated file: the page cache that reads see, the durable bytes, and the unsynced writes. */
 export class SimulatedContent {
   private cached: Buffer;
   private durable: Buffer;
@@ -16,7 +16,7 @@ export class SimulatedContent {
   }
 
   write(position: number, bytes: Uint8Array): void {
-    if (position + bytes.byteLength > this.size) throw new RangeError('a write beyond the preallocated file');
+    if (position + bytes.byteLength > this.size) throw new RangeError('write beyond the end of the preallocated file');
     this.cached.set(bytes, position);
     this.unsynced.push({ position, bytes: Buffer.from(bytes) });
   }
@@ -26,13 +26,13 @@ export class SimulatedContent {
     this.unsynced = [];
   }
 
-  /** As after a failed fsync on Linux: some writes reached the disk, and the kernel will not try the others again. */
+  /** Simulates a failed fsync on Linux: some writes reach the disk, and the kernel does not retry the others. */
   forgetSome(random: () => number): void {
     for (const write of this.unsynced) if (random() < 0.5) this.durable.set(write.bytes, write.position);
     this.unsynced = [];
   }
 
-  /** Power is lost. Of each unsynced write, all sectors may have reached the disk, or some, or none. */
+  /** Simulates power loss. For each unsynced write, all, some or none of its sectors reach the disk. */
   losePower(random: () => number): void {
     for (const { position, bytes } of this.unsynced) {
       const fate = random();

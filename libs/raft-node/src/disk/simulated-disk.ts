@@ -6,7 +6,7 @@ import { SimulatedContent } from './simulated-content';
 
 export interface SimulatedDiskOptions {
   readonly seed: number;
-  /** Bytes that all files together may take; beyond it creations and writes fail with ENOSPC. */
+  /** The total capacity in bytes. Beyond it, creating and writing files fails with ENOSPC. */
   readonly capacity?: number;
 }
 
@@ -14,8 +14,8 @@ type Names = Map<string, SimulatedContent>;
 type DirectoryChange = (names: Names) => void;
 
 /**
- * A disk in memory whose every outcome follows from its seed. What was not synced, contents and names alike, survives a
- * loss of power only by chance; a kill of the process alone keeps everything that was written.
+ * A deterministic in-memory disk, driven by a seed. Unsynced contents and directory entries survive a power loss only
+ * by chance. Killing only the process keeps everything that was written.
  */
 export class SimulatedDisk implements FileSystem {
   private readonly random: () => number;
@@ -26,9 +26,9 @@ export class SimulatedDisk implements FileSystem {
   private locks = new Set<string>();
   private operationsLeft = Infinity;
   private faults: { readonly on: 'sync' | 'write'; readonly code: string }[] = [];
-  /** Makes syncs of contents do nothing, to prove that tests of durability would notice. */
+  /** Turns file syncs into no-ops, to prove that the durability tests would notice. */
   ignoreSyncs = false;
-  /** Counted since the disk was made. */
+  /** Counters since the disk was created. */
   syncs = 0;
   writes = 0;
 
@@ -79,17 +79,17 @@ export class SimulatedDisk implements FileSystem {
     return Promise.resolve(() => this.locks.delete(directory));
   }
 
-  /** Makes the next sync or write fail once with this code. */
+  /** Makes the next sync or write fail once with this error code. */
   failNext(on: 'sync' | 'write', code: 'EIO' | 'ENOSPC' = 'EIO'): void {
     this.faults.push({ on, code });
   }
 
-  /** The process dies after `operations` more operations: the next one does nothing and throws, as do all after it. */
+  /** Kills the process after `operations` more operations. Every later operation throws and has no effect. */
   dieAfter(operations: number): void {
     this.operationsLeft = operations;
   }
 
-  /** The process dies. The page cache stays. */
+  /** Simulates killing the process. The page cache survives. */
   kill(): void {
     this.life += 1;
     this.operationsLeft = Infinity;
@@ -97,7 +97,7 @@ export class SimulatedDisk implements FileSystem {
     this.faults = [];
   }
 
-  /** Power is lost: every unsynced write and name is kept, lost or torn by chance. */
+  /** Simulates power loss. Each unsynced write and directory entry is randomly kept, lost or torn. */
   losePower(): void {
     this.kill();
     for (const content of new Set([...this.cached.values(), ...this.durable.values()])) content.losePower(this.random);
@@ -106,7 +106,7 @@ export class SimulatedDisk implements FileSystem {
     this.cached = new Map(this.durable);
   }
 
-  /** Flips one bit of a file, in the cache and on the disk. */
+  /** Flips one bit of a file, both in the cache and on disk. */
   flipBit(path: string, bit: number): void {
     this.existing(path).flip(bit);
   }

@@ -1,6 +1,6 @@
 import type { FileSystem, OpenFile } from './file-system';
 
-/** Makes any file system stall on demand, for tests of what happens when a disk hangs. */
+/** Wraps a file system so that tests can make it hang on demand. */
 export class StallableFileSystem implements FileSystem {
   private stall: { readonly over: Promise<void>; readonly end: () => void } | undefined;
 

@@ -4,7 +4,7 @@ import { HEADER_BYTES, timeOf } from './command-header';
 
 /** Small enough that a batch does not block the event loop noticeably. */
 const BATCH_ENTRIES = 256;
-/** A command of at least this size is prepared in a turn of its own, and applied alone. */
+/** A command of at least this size is prepared in a separate event loop turn and applied on its own. */
 const LONG_BYTES = 512 << 10;
 
 export interface ApplyParts<Result> {
@@ -14,8 +14,8 @@ export interface ApplyParts<Result> {
 }
 
 /**
- * Gives committed entries to the consumer as fast as it accepts them. Each batch is applied in its own turn of the
- * event loop, so the state does not change between a read barrier and the answer.
+ * Passes committed entries to the consumer as fast as it accepts them. Each batch is applied in its own event loop
+ * turn, so the state does not change between a read barrier and the response.
  */
 export class ApplyQueue<Result> {
   private waiting: Entry[] = [];
@@ -38,7 +38,7 @@ export class ApplyQueue<Result> {
     while (this.running !== undefined) await this.running;
   }
 
-  /** Drops the waiting entries and applies nothing until `resume`, because a snapshot replaces them. */
+  /** Drops the queued entries and applies nothing until `resume`, because a snapshot is replacing them. */
   suspend(): void {
     this.stopped = true;
     this.waiting = [];
@@ -72,7 +72,7 @@ export class ApplyQueue<Result> {
     }
   }
 
-  /** Lets the consumer prepare a long entry, in a turn of the event loop before the one that applies it. */
+  /** Lets the consumer prepare a large entry one event loop turn before it is applied. */
   private async prepare(entry: Entry): Promise<CommittedEntry> {
     const committed = toCommittedEntry(entry);
     this.parts.consumer.prepare?.(committed);
@@ -89,12 +89,13 @@ export class ApplyQueue<Result> {
     const { consumer, onApplied } = this.parts;
     const last = entries.at(-1);
     if (last === undefined) return;
-    // A snapshot may have replaced the prepared entry meanwhile.
+    // A snapshot may have replaced the prepared entry in the meantime.
     const isPrepared = prepared?.index === last.index && prepared.term === last.term;
     const results = consumer.apply(isPrepared ? [prepared] : entries.map(toCommittedEntry));
     if (results.length !== entries.length || consumer.appliedIndex !== last.index) {
       throw new Error(
-        `The consumer took ${results.length} of ${entries.length} entries and stands at ${consumer.appliedIndex}, not ${last.index}.`,
+        `The consumer applied ${results.length} of ${entries.length} entries and is at index ` +
+          `${consumer.appliedIndex} instead of ${last.index}.`,
       );
     }
     onApplied(entries, results);

@@ -1,16 +1,19 @@
 import type { Clock } from '../clock';
 
-/** The longest wait for a batch: on a slow network or disk, several are in flight at once. */
+/**
+ * The maximum time that proposals wait for the previous batch. On a slow network or disk, several batches are in flight
+ * at once.
+ */
 export const LONGEST_WAIT_MS = 10;
 /**
- * Turns of the event loop to wait after each batch, because clients that got an answer send their next request. An idle
- * loop takes microseconds for them.
+ * How many event loop turns to wait after each batch, so that clients that just got a response can send their next
+ * request. On an idle loop this takes microseconds.
  */
 export const REST_TURNS = 2;
 
 /**
- * Decides whether proposals wait for the current batch. Those that arrive meanwhile form the next one: one message, one
- * sync and one acknowledgement per member for all of them.
+ * Implements group commit by holding proposals back while a batch is in flight. They then form the next batch, which
+ * needs only one message, one sync and one acknowledgement per member.
  */
 export class BatchGate {
   private endsWith = 0;
@@ -38,14 +41,14 @@ export class BatchGate {
     this.committed = index;
   }
 
-  /** Counts one turn of the rest after a batch. False if the rest is over. */
+  /** Counts one turn of the pause after a batch. Returns false if the pause is over. */
   rest(): boolean {
     if (this.restTurns === 0) return false;
     this.restTurns -= 1;
     return true;
   }
 
-  /** Stops waiting for the current batch, because leadership has changed. */
+  /** Stops waiting for the current batch. Called when leadership changes. */
   open(): void {
     this.restTurns = 0;
     this.endsWith = 0;

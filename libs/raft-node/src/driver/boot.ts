@@ -15,8 +15,8 @@ interface Range {
 }
 
 /**
- * Reads the log with which a member continues. Completes an interrupted installation of a snapshot if the database has
- * the snapshot already; otherwise the old log stays. Rejects with LogMismatch if log and database do not match.
+ * Loads the log at startup. Completes an interrupted snapshot installation if the database already has the snapshot,
+ * and otherwise keeps the old log. Rejects with LogMismatch if the log and the database do not match.
  */
 export async function readLog(log: DurableLog, consumer: Pick<LogConsumer<unknown>, 'appliedIndex' | 'membership'>) {
   const { appliedIndex } = consumer;
@@ -38,29 +38,34 @@ async function finishInstall(log: DurableLog, appliedIndex: number): Promise<Ran
   const { installing, firstIndex, previousTerm, lastIndex } = log.opened;
   if (installing === null || installing.index !== appliedIndex) return { firstIndex, previousTerm, lastIndex };
   const { index, term } = installing;
-  const held = index >= firstIndex && index <= lastIndex ? (await log.read(index, 0))[0] : undefined;
-  const keepsSuffix = held?.term === term || (index === firstIndex - 1 && previousTerm === term);
+  const entry = index >= firstIndex && index <= lastIndex ? (await log.read(index, 0))[0] : undefined;
+  const keepsSuffix = entry?.term === term || (index === firstIndex - 1 && previousTerm === term);
   await log.endInstall(index, term);
   return { firstIndex: index + 1, previousTerm: term, lastIndex: keepsSuffix ? lastIndex : index };
 }
 
 function refuseMismatch({ firstIndex, lastIndex }: Range, { identity }: OpenedLog, appliedIndex: number): void {
-  const held = `The log holds entries ${firstIndex} to ${lastIndex} (cluster ${identity.clusterId}), the database has applied ${appliedIndex}`;
+  const held =
+    `The log has entries ${firstIndex} to ${lastIndex} (cluster ${identity.clusterId}) and the database has ` +
+    `applied ${appliedIndex}`;
   if (appliedIndex > lastIndex) {
     throw new LogMismatch(
       `The database is ahead of the log. ${held}. The log was lost, replaced or restored from an older backup. ` +
-        'Restore DATA_DIR and the database from the same moment; nothing was changed.',
+        'Restore DATA_DIR and the database from the same point in time. Nothing was changed.',
     );
   }
   if (appliedIndex < firstIndex - 1) {
     throw new LogMismatch(
-      `The database is behind the log's first entry. ${held}, so the entries between are gone. ` +
-        'The database was emptied or restored from an older backup: restore DATA_DIR and the database from the same moment; nothing was changed.',
+      `The database is behind the log's first entry. ${held}, so the entries in between are missing. The ` +
+        'database was emptied or restored from an older backup. Restore DATA_DIR and the database from the same ' +
+        'point in time. Nothing was changed.',
     );
   }
 }
 
-/** The configuration that the consumer has applied; before the first one, that with which the log began. */
+/**
+ * Returns the last configuration that the consumer applied, or the log's initial configuration if it has applied none.
+ */
 function knownConfiguration(
   { configuration }: OpenedLog,
   { membership, appliedIndex }: Pick<LogConsumer<unknown>, 'appliedIndex' | 'membership'>,
@@ -79,8 +84,9 @@ function parseConfiguration(text: string, index: number): Configuration {
     if (entry.type === 'configuration') return entry.configuration;
   } catch (error) {
     throw new LogMismatch(
-      `The membership kept at index ${index} cannot be read (${String(error)}): ${text}. It was written by another release, or damaged.`,
+      `The membership stored at index ${index} cannot be read (${String(error)}): ${text}. It was written by ` +
+        'another release, or is corrupt.',
     );
   }
-  throw new LogMismatch(`The membership kept at index ${index} is none: ${text}.`);
+  throw new LogMismatch(`The membership stored at index ${index} is invalid: ${text}.`);
 }

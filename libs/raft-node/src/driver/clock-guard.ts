@@ -1,10 +1,10 @@
 import type { Clock } from '../clock';
 import type { LeaderView } from './leader-view';
 
-/** Slow corrections of a clock stay below this. A larger jump was made by somebody, or the clock is broken. */
+/** Gradual clock corrections stay below this. A larger jump means a manual change or a faulty clock. */
 const JUMP_MS = 2_000;
 
-/** Notices when the wall clock moves against the monotonic one. */
+/** Detects jumps of the wall clock relative to the monotonic clock. */
 export class ClockWatch {
   private offset: number;
 
@@ -12,7 +12,7 @@ export class ClockWatch {
     this.offset = clock.wall() - clock.monotonic();
   }
 
-  /** How many milliseconds the wall clock has jumped since the last call; 0 if it runs normally. */
+  /** Returns how many milliseconds the wall clock has jumped since the last call, or 0 if it is running normally. */
   measureJump(): number {
     const offset = this.clock.wall() - this.clock.monotonic();
     const jump = offset - this.offset;
@@ -24,17 +24,17 @@ export class ClockWatch {
 export interface ClockGuardParts {
   readonly clock: Clock;
   readonly view: LeaderView;
-  /** How long a leader tries to hand over before it goes on with the clock that it has. */
+  /** How long a leader tries to transfer leadership before it carries on with its own clock. */
   readonly patienceMs: number;
-  /** Whether there are other voters, who can take over. */
+  /** Whether there are other voters that could take over. */
   readonly hasOthers: () => boolean;
   readonly handOver: () => void;
   readonly warn: (message: string) => void;
 }
 
 /**
- * A leader stamps entries with its wall clock. If that jumps, the leader hands over to a node whose clock did not, and
- * stamps nothing until then. A single node can only log it.
+ * Protects entry timestamps from clock jumps. If a leader's wall clock jumps, it transfers leadership to a node whose
+ * clock did not, and timestamps no entries in the meantime. A single node can only log a warning.
  */
 export class ClockGuard {
   private readonly watch: ClockWatch;
@@ -57,7 +57,7 @@ export class ClockGuard {
     else if (clock.monotonic() < this.doubtedUntil) handOver();
     else {
       this.doubtedUntil = undefined;
-      warn('Nobody took over after the wall clock jumped: this leader goes on with it.');
+      warn('No other node took over after the wall clock jumped, so this leader is continuing with the new time.');
     }
   }
 
@@ -66,7 +66,7 @@ export class ClockGuard {
     if (jump === 0) return;
     const { clock, view, hasOthers, patienceMs, handOver, warn } = this.parts;
     const handsOver = view.leads && hasOthers();
-    warn(`The wall clock jumped by ${Math.round(jump)} ms.${handsOver ? ' This leader hands leadership over.' : ''}`);
+    warn(`The wall clock jumped by ${Math.round(jump)} ms.${handsOver ? ' Transferring leadership.' : ''}`);
     if (!handsOver) return;
     this.doubtedUntil = clock.monotonic() + patienceMs;
     handOver();

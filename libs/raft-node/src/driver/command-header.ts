@@ -1,20 +1,20 @@
 import { logMemory } from './log-memory';
 
 /**
- * The data of a command's entry begins with 20 bytes, little-endian: the leader's time (8, milliseconds since the
- * epoch), a random number of the process that proposed it (6), and the number of the proposal in that process (6). By
- * the last two, a node recognizes its own proposals, whichever attempt was committed.
+ * A command entry's data starts with a 20-byte little-endian header: the leader's timestamp (8 bytes, milliseconds
+ * since the epoch), a random ID of the proposing process (6 bytes), and the proposal's sequence number in that process
+ * (6 bytes). The last two let a node recognize its own proposals, whichever attempt was committed.
  */
 export const HEADER_BYTES = 20;
 
 const SPAN = 2 ** 32;
 
-/** Memory from `proposalMemory` that was not proposed yet, with the whole buffer, which has room for the header. */
+/** Maps each not yet proposed buffer from `proposalMemory` to its backing buffer, which has room for the header. */
 const prepared = new WeakMap<Uint8Array, Buffer>();
 
 /**
- * Memory for the bytes of a long proposal. The log uses it without a copy, so it must not be changed after `propose`.
- * To copy a long command would take longer than everything else that is done with it.
+ * Allocates a buffer for a large proposal. The log uses it without copying, so it must not be modified after `propose`.
+ * Copying a large command would take longer than all other processing of it.
  */
 export function proposalMemory(length: number): Buffer {
   const whole = Buffer.from(new SharedArrayBuffer(HEADER_BYTES + length));
@@ -23,10 +23,10 @@ export function proposalMemory(length: number): Buffer {
   return data;
 }
 
-/** Puts a header before the bytes of a proposal. The leader fills in the time. */
+/** Prepends the header to a proposal. The leader fills in the timestamp later. */
 export function withHeader(origin: number, count: number, data: Uint8Array): Buffer {
   const own = prepared.get(data);
-  // If the same bytes are proposed again, they are copied, because each proposal needs its own header.
+  // If the same buffer is proposed again it must be copied, because each proposal needs its own header.
   prepared.delete(data);
   const out = own ?? logMemory(HEADER_BYTES + data.byteLength);
   out.fill(0, 0, 8);
@@ -41,7 +41,7 @@ export function stamp(command: Buffer, at: number): void {
   command.writeUInt32LE(Math.floor(at / SPAN), 4);
 }
 
-/** Reads single bytes: a view for each entry would take longer than everything else that is done with it here. */
+/** Reads individual bytes, because creating a view for each entry would take longer than everything else done here. */
 export function timeOf(command: Uint8Array): number {
   return lowFour(command, 0) + lowFour(command, 4) * SPAN;
 }

@@ -3,18 +3,20 @@ import { REST_TURNS } from './batch-gate';
 
 export interface CommitNewsParts {
   send(message: Message): void;
-  /** Whether proposals wait for the current batch: when it ends, they go to every member, with the commit index. */
+  /**
+   * Whether proposals are waiting for the current batch. If so, an append that carries the commit index will follow.
+   */
   isAppendComing(): boolean;
 }
 
-/** The turns of the event loop in which entries are applied, callers get answers, and new proposals are sent. */
+/** The number of event loop turns that it takes to apply entries, respond to callers and send their next proposals. */
 const TURNS = 3 + REST_TURNS;
 
 /**
- * An append without entries only carries the commit index. The next append with entries carries it too, and under load
- * comes a moment later. Waiting for that saves a message, an acknowledgement and two wake-ups per member in each round.
- * So the news waits for a few turns of the event loop, which take microseconds when it is idle, and never longer than
- * until the next tick. For the protocol, an omitted message is like a lost one.
+ * Delays appends that carry only the commit index. The next append with entries carries it too, and under load follows
+ * almost immediately. Waiting for that one saves a message, an acknowledgement and two wake-ups per member in each
+ * round. The delay is a few event loop turns (microseconds when idle), and never extends past the next tick. To Raft,
+ * an omitted message is the same as a lost one.
  */
 export class CommitNews {
   private readonly held = new Map<MemberId, AppendMessage>();
@@ -33,7 +35,7 @@ export class CommitNews {
     this.turns = TURNS;
   }
 
-  /** Sends waiting news now. */
+  /** Sends the delayed messages now. */
   flush(): void {
     for (const message of this.held.values()) this.parts.send(message);
     this.held.clear();

@@ -11,7 +11,7 @@ export class Contacts {
     this.heardAt.set(member, this.clock.monotonic());
   }
 
-  /** Milliseconds since the last contact; null if there was none. */
+  /** Returns the milliseconds since the last contact, or null if there has been none. */
   silence(member: MemberId): number | null {
     const at = this.heardAt.get(member);
     return at === undefined ? null : Math.max(0, this.clock.monotonic() - at);

@@ -1,15 +1,16 @@
 import type { RawNode, Ready } from '@config-guardian/raft';
 
 export interface LoopWork {
-  /** Passes collected input to the core. */
+  /** Passes buffered input to the core. */
   gather(): void;
   process(ready: Ready): void;
   fail(error: unknown): void;
 }
 
 /**
- * The only place that drives the core. Each event (a message, a tick, a proposal, a finished sync) only changes memory
- * and requests a turn. The turn then does all resulting work, so events that come together share messages and syncs.
+ * The only code that drives the Raft core. An event (a message, tick, proposal or completed sync) only updates memory
+ * and schedules a turn. The turn then does all the resulting work, so events that arrive together share messages and
+ * syncs.
  */
 export class CoreLoop {
   private asked = false;
@@ -20,14 +21,14 @@ export class CoreLoop {
     private readonly work: LoopWork,
   ) {}
 
-  /** Requests a turn, after all events that the event loop has ready. */
+  /** Schedules a turn to run after all events that are already pending in the event loop. */
   wake(): void {
     if (this.asked || this.ended) return;
     this.asked = true;
     setImmediate(() => this.turn());
   }
 
-  /** Changes the core, and requests a turn. After an error in it this member cannot continue. */
+  /** Runs a change to the core and schedules a turn. An error in `work` is fatal for this member. */
   change(work: () => void): void {
     if (this.ended) return;
     try {

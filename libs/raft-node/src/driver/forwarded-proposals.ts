@@ -1,6 +1,9 @@
 import { logMemory } from './log-memory';
 
-/** Several proposals in one request to the leader: for each its length (u32, little-endian) and its command, header included. */
+/**
+ * Encodes several proposals as one request to the leader. Each is its length (u32, little-endian) followed by the
+ * command, including its header.
+ */
 export function encodeForwarded(commands: readonly Uint8Array[]): Buffer {
   const out = Buffer.allocUnsafe(commands.reduce((sum, command) => sum + 4 + command.byteLength, 0));
   let at = 0;
@@ -12,7 +15,7 @@ export function encodeForwarded(commands: readonly Uint8Array[]): Buffer {
   return out;
 }
 
-/** Copies the body, because the commands stay in the log, and the buffer of the request does not. */
+/** Copies the body, because the commands outlive the request's buffer in the log. */
 export function decodeForwarded(body: Uint8Array, least: number, most: number): Buffer[] {
   const bytes = logMemory(body.byteLength);
   bytes.set(body);
@@ -25,7 +28,7 @@ export function decodeForwarded(body: Uint8Array, least: number, most: number): 
     commands.push(bytes.subarray(at + 4, end));
     at = end;
   }
-  if (commands.length === 0) throw new RangeError('a request forwards no proposal');
+  if (commands.length === 0) throw new RangeError('the request contains no proposals');
   return commands;
 }
 

@@ -5,8 +5,8 @@ async function turns(): Promise<void> {
   for (let n = 0; n < 4; n += 1) await new Promise((resolve) => setImmediate(resolve));
 }
 
-describe('the messages of a leader', () => {
-  it('carry together what was proposed while a batch was under way', async () => {
+describe('group commit on the leader', () => {
+  it('batches proposals that arrive while a batch is in flight', async () => {
     const world = await aCluster(3);
     await world.untilEqual();
     const leader = world.leader!;
@@ -24,7 +24,7 @@ describe('the messages of a leader', () => {
     expect(sent.append! - before).toBeLessThanOrEqual(6);
   });
 
-  it('do not wait for a slow network: several batches are under way at once', async () => {
+  it('pipelines several batches on a slow network', async () => {
     const world = await aCluster(3);
     await world.untilEqual();
     const leader = world.leader!;
@@ -42,7 +42,7 @@ describe('the messages of a leader', () => {
     await world.clock.settled(Promise.all([first, second]));
   });
 
-  it('do not wait for its disk when that stalls: the others commit without it', async () => {
+  it("commits through the followers while the leader's disk is stalled", async () => {
     const world = await aCluster(3);
     const leader = world.leader!;
     const [follower] = world.followers();
@@ -55,7 +55,7 @@ describe('the messages of a leader', () => {
     await world.clock.settled(own);
   });
 
-  it('tell how far is committed with the next entries, when they come at once', async () => {
+  it('piggybacks the commit index on the next entries when they follow immediately', async () => {
     const world = await aCluster(3);
     const { log } = world.leader!;
     const before = world.network.sent.append!;
@@ -66,7 +66,7 @@ describe('the messages of a leader', () => {
     expect(world.network.sent.append! - before).toBeLessThanOrEqual(2 * 20 + 2);
   });
 
-  it('tell it at once when nothing follows', async () => {
+  it('sends the commit index promptly when no entries follow', async () => {
     const world = await aCluster(3);
     const { index } = await world.clock.settled(world.leader!.log.propose(bytes('the last')));
     const began = world.clock.time;
@@ -76,7 +76,7 @@ describe('the messages of a leader', () => {
     expect(world.clock.time - began).toBeLessThanOrEqual(5);
   });
 
-  it('are no more on their way to a member that does not answer than its connection holds', async () => {
+  it('limits the data in flight to an unresponsive member to what its connection can buffer', async () => {
     const world = await aCluster(3);
     const leader = world.leader!;
     const silent = world.followers()[0]!.nodeId;
@@ -86,12 +86,12 @@ describe('the messages of a leader', () => {
       return from === silent && what === 'append-response';
     };
     for (let n = 0; n < 20; n += 1) await world.clock.settled(leader.log.propose(Buffer.alloc(1 << 20)));
-    // The limit allows eight appends with entries, and as many with only the commit index. Without it, 40 are sent.
+    // The limit allows eight appends with entries, plus as many with only the commit index. Without it, 40 are sent.
     expect(sent).toBeGreaterThanOrEqual(8);
     expect(sent).toBeLessThan(20);
   });
 
-  it('bring what a member has missed in portions, between which others are served', async () => {
+  it('catches a member up in chunks, so that other work runs in between', async () => {
     const world = await aCluster(3);
     const leader = world.leader!;
     const [away] = world.followers();
@@ -112,8 +112,8 @@ describe('the messages of a leader', () => {
   });
 });
 
-describe('the requests of a follower', () => {
-  it('carry together what was proposed while one was under way', async () => {
+describe('proposal forwarding on a follower', () => {
+  it('batches proposals that arrive while a request is in flight', async () => {
     const world = await aCluster(3);
     await world.untilEqual();
     const [follower] = world.followers();
@@ -130,16 +130,16 @@ describe('the requests of a follower', () => {
     expect(follower!.consumer.commands).toEqual(['0', '1', '2', '3', '4']);
   });
 
-  it('do not wait for one that nobody answers', async () => {
+  it('does not block on a request that gets no response', async () => {
     const world = await aCluster(3);
     await world.untilEqual();
     const [follower] = world.followers();
     let swallowed = 0;
     world.network.swallows = (_from, _to, what) => what === 'propose' && (swallowed += 1) === 1;
-    const lost = follower!.log.propose(bytes('lost on its way'));
+    const lost = follower!.log.propose(bytes('lost in transit'));
     await turns();
     await world.clock.settled(follower!.log.propose(bytes('next')), 100);
     await world.clock.settled(lost);
-    expect(follower!.consumer.commands).toEqual(['next', 'lost on its way']);
+    expect(follower!.consumer.commands).toEqual(['next', 'lost in transit']);
   });
 });

@@ -6,7 +6,7 @@ import type { Transport } from '../transport/transport';
 import { PeerError } from '../transport/transport';
 import type { LeaderView } from './leader-view';
 
-/** Requests to the leader besides proposals. */
+/** Requests to the leader other than proposals. */
 export type LeaderRequest =
   | { readonly method: 'change-membership'; readonly change: MembershipChange }
   | { readonly method: 'transfer-leadership'; readonly to: string | null };
@@ -15,13 +15,13 @@ export interface LeaderRequestParts {
   readonly view: LeaderView;
   readonly clock: Clock;
   readonly link: Pick<Transport, 'request'> | undefined;
-  /** Carries the request out on this node, which leads. */
+  /** Executes the request on this node, which is the leader. */
   readonly serve: (request: LeaderRequest, deadlineMs: number) => Promise<void>;
 }
 
 const PAUSE_MS = 50;
 
-/** Sends a request to the leader, this node or another; waits if there is none. */
+/** Sends a request to the leader, which may be this node. Waits for a leader if there is none. */
 export async function askLeader(parts: LeaderRequestParts, request: LeaderRequest, deadlineMs: number): Promise<void> {
   const { view, clock, link, serve } = parts;
   for (;;) {
@@ -33,7 +33,7 @@ export async function askLeader(parts: LeaderRequestParts, request: LeaderReques
       if (!(error instanceof LogError) || error.code !== 'no-leader') throw error;
     }
     if (clock.monotonic() + PAUSE_MS >= deadlineMs)
-      throw new LogError('no-leader', 'No leader took the request in time.');
+      throw new LogError('no-leader', 'No leader accepted the request in time.');
     await new Promise<void>((resolve) => clock.after(PAUSE_MS, resolve));
   }
 }
@@ -62,7 +62,7 @@ function toLogError({ code, message }: PeerError): LogError {
 
 const REFUSED = 'refused:';
 
-/** Converts an error of the leader for the node that sent the request. */
+/** Converts an error on the leader to the error returned to the requesting node. */
 export function asPeerError(error: unknown): PeerError {
   if (!(error instanceof LogError)) return new PeerError('failed', String(error));
   return new PeerError(error.code === 'refused' ? `${REFUSED}${error.reason ?? ''}` : error.code, error.message);
@@ -74,13 +74,14 @@ export function decodeRequest(
 ): { readonly request: LeaderRequest; readonly timeoutMs: number } {
   const fields = JSON.parse(Buffer.from(body).toString()) as Record<string, unknown>;
   const timeoutMs = Number(fields.timeoutMs);
-  if (!(timeoutMs > 0 && timeoutMs < 2 ** 31)) throw new PeerError('malformed', 'The request names no time.');
+  if (!(timeoutMs > 0 && timeoutMs < 2 ** 31)) throw new PeerError('malformed', 'The request has no valid timeout.');
   if (method === 'transfer-leadership') {
     const to = fields.to;
-    if (to !== null && typeof to !== 'string') throw new PeerError('malformed', 'The request names no node.');
+    if (to !== null && typeof to !== 'string')
+      throw new PeerError('malformed', 'The request has no valid target node.');
     return { request: { method, to }, timeoutMs };
   }
-  if (!isChange(fields.change)) throw new PeerError('malformed', 'The request is no change of membership.');
+  if (!isChange(fields.change)) throw new PeerError('malformed', 'The request is not a valid membership change.');
   return { request: { method, change: fields.change }, timeoutMs };
 }
 

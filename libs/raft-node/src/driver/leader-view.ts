@@ -2,15 +2,15 @@ import type { MemberId, SoftState } from '@config-guardian/raft';
 import { nodeOf } from '@config-guardian/raft';
 import type { Leadership } from '../replicated-log';
 
-/** The current leader according to the core, and the listeners for changes. */
+/** Tracks the current leader according to the core, and notifies listeners of changes. */
 export class LeaderView {
   leads = false;
   leader: MemberId | null = null;
   role: SoftState['role'] = 'follower';
   term = 0;
-  /** The term in which the leader asked this member to take over. */
+  /** The term in which the leader asked this member to take over (TimeoutNow). */
   invitedIn: number | null = null;
-  /** How often this member was elected without having been asked. */
+  /** How many times this member was elected other than through a leadership transfer. */
   takeovers = 0;
   private readonly listeners: ((now: Leadership) => void)[] = [];
 
@@ -22,7 +22,7 @@ export class LeaderView {
     this.listeners.push(listener);
   }
 
-  /** Takes over the state of the core. Returns true if something changed. */
+  /** Updates the view from the core's state. Returns true if anything changed. */
   update({ role, leader }: SoftState, term: number): boolean {
     const leads = role === 'leader';
     const changed = leads !== this.leads || leader !== this.leader || term !== this.term;

@@ -1,22 +1,24 @@
 export interface LogLimits {
-  /** The largest proposal, in bytes. */
+  /** The maximum size of a proposal, in bytes. */
   readonly maxEntryBytes: number;
-  /** A sync covers as many writes of the core as fit into this size, but at least one. */
+  /** One sync covers as many of the core's writes as fit in this size, and always at least one. */
   readonly maxWriteBytes: number;
-  /** The most proposals of this node without a result, whether waiting or sent. Further ones are refused. */
+  /** The maximum number of this node's proposals that have no result yet. Further proposals are rejected. */
   readonly maxPending: number;
   readonly maxPendingBytes: number;
   /**
-   * The most data that the consumer has not applied yet. Beyond it, a leader refuses proposals; beyond twice as much, a
-   * follower drops appends.
+   * The limit on data that the consumer has not applied yet. Above it, a leader rejects proposals. Above twice the
+   * limit, a follower drops appends.
    */
   readonly maxUnappliedBytes: number;
-  /** How many entries the log keeps although the database has them, so that a lagging member needs no snapshot. */
+  /**
+   * How many entries the log retains after the database has them, so that a lagging member does not need a snapshot.
+   */
   readonly keptEntries: number;
   readonly keptBytes: number;
-  /** While a snapshot is being sent, the log keeps the entries after it, up to this many bytes. */
+  /** While a snapshot is being sent, the log retains the entries after it, up to this many bytes. */
   readonly heldBytes: number;
-  /** How long `stop` waits for a new leader, and for running proposals. */
+  /** How long `stop` waits for a new leader and for pending proposals. */
   readonly stopMs: number;
 }
 

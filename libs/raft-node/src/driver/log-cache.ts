@@ -10,25 +10,31 @@ export interface CacheLimits {
   readonly keptBytes: number;
 }
 
-/** All entries that the log keeps, in memory, and their size. The write-ahead log has the same entries on disk. */
+/**
+ * An in-memory copy of all retained log entries, with their total size. The write-ahead log has the same entries on
+ * disk.
+ */
 export class LogCache implements LogStorage {
   private readonly memory: MemoryStorage;
   /** Returns a snapshot for a member that needs one. */
   giveSnapshot: () => Snapshot | null = () => null;
   bytes = 0;
-  /** The size of the entries that the consumer has not applied. */
+  /** The size of the entries that the consumer has not applied yet. */
   unappliedBytes = 0;
 
   constructor(configuration: Configuration) {
     this.memory = new MemoryStorage(configuration);
   }
 
-  /** The log begins after `base`. For boot only. */
+  /** Makes the log start after `base`. Only for startup. */
   beginAfter(base: Position, configuration: Configuration): void {
     if (base.index > 0) this.memory.install({ ...base, configuration, data: nothing });
   }
 
-  /** Sets the state at boot: term, vote, the consumer's position as `commit`, and the configuration that it knows. */
+  /**
+   * Sets the initial state: the term, the vote, the consumer's applied index as `commit`, and the consumer's
+   * configuration.
+   */
   boot(hardState: InitialState['hardState'], known: Position & { readonly configuration: Configuration }): void {
     this.memory.keepSnapshot({ ...known, data: nothing });
     this.memory.setHardState(hardState);
@@ -60,7 +66,7 @@ export class LogCache implements LogStorage {
     return this.giveSnapshot();
   }
 
-  /** Called when a write of the core is durable. */
+  /** Called when one of the core's writes is durable. */
   wrote({ hardState, entries }: Pick<Ready, 'hardState' | 'entries'>): void {
     if (hardState !== null) this.memory.setHardState(hardState);
     const first = entries[0]?.index;
@@ -82,8 +88,8 @@ export class LogCache implements LogStorage {
   }
 
   /**
-   * The index up to which entries should go, at most `upTo`; undefined if none should. The limits may be exceeded by a
-   * sixteenth, because each cut costs as much as all that stays.
+   * Returns the index up to which the log should be compacted, at most `upTo`, or undefined if it should not be. The
+   * limits may be exceeded by 1/16, because the cost of a compaction is proportional to what remains.
    */
   cutWithin({ keptEntries, keptBytes }: CacheLimits, upTo: number): number | undefined {
     const [first, last] = [this.firstIndex(), Math.min(upTo, this.lastIndex())];
@@ -100,14 +106,17 @@ export class LogCache implements LogStorage {
     return index;
   }
 
-  /** Forgets everything up to `index`. `consumer`: what it has applied, at least up to there, and its configuration. */
+  /**
+   * Discards all entries up to `index`. `consumer` is the consumer's applied position, which is at least `index`, and
+   * its configuration.
+   */
   cut(index: number, consumer: Position & { readonly configuration: Configuration }): void {
     this.bytes -= weightOf(this.memory.entries(this.firstIndex(), index + 1, Infinity));
     this.memory.keepSnapshot({ ...consumer, data: nothing });
     this.memory.compact(index);
   }
 
-  /** Changes both sums, because entries that are written or overwritten were never applied. */
+  /** Updates both totals, because entries that are being written or overwritten have never been applied. */
   private countSize(entries: readonly Entry[], sign: 1 | -1): void {
     const weight = sign * weightOf(entries);
     this.bytes += weight;

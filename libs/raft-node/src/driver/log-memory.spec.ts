@@ -6,17 +6,17 @@ const append = (data: Uint8Array): Message => ({
   entries: [{ type: 'command', index: 1, term: 1, data }],
 });
 
-describe('a received append', () => {
+describe('inLogMemory', () => {
   const received = Buffer.alloc(65_536, 'other data ');
 
-  it('keeps nothing of what else was received with its commands', () => {
+  it('copies a small command, so that the receive buffer is not retained', () => {
     const kept = inLogMemory(append(received.subarray(100, 800)));
     expect(kept).toEqual(append(received.subarray(100, 800)));
     const [entry] = kept.type === 'append' ? kept.entries : [];
     expect(entry?.type === 'command' && entry.data.buffer).not.toBe(received.buffer);
   });
 
-  it('is not copied where a command is nearly all of it', () => {
+  it('does not copy a command that fills most of the receive buffer', () => {
     const message = append(received.subarray(20));
     const kept = inLogMemory(message);
     const [entry] = kept.type === 'append' ? kept.entries : [];

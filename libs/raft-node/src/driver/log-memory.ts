@@ -1,8 +1,8 @@
 import type { Entry, Message } from '@config-guardian/raft';
 
 /**
- * Allocates memory for entries of the log, in slabs that contain nothing else and are freed as a whole when the log is
- * cut. In the pool of `Buffer`, each command would also keep unrelated short-lived data.
+ * Allocates memory for log entries from dedicated slabs, which are freed as a whole when the log is compacted. In
+ * `Buffer`'s shared pool, each command would also retain unrelated short-lived data.
  */
 export function logMemory(length: number): Buffer {
   if (length > LONG_BYTES) return Buffer.allocUnsafeSlow(length);
@@ -15,8 +15,8 @@ export function logMemory(length: number): Buffer {
 }
 
 /**
- * The same message with its short commands copied to this memory. They were views into what the connection received, and
- * each would keep all of that for as long as it is in the log.
+ * Returns the message with its small commands copied to log memory. They are views into the connection's receive
+ * buffer, and would otherwise retain all of it for as long as they stay in the log.
  */
 export function inLogMemory(message: Message): Message {
   if (message.type !== 'append' || message.entries.length === 0) return message;
@@ -31,7 +31,7 @@ function copied(entry: Entry): Entry {
 }
 
 const SLAB_BYTES = 256 << 10;
-/** Longer commands get memory of their own. Received ones are not copied, as they are most of what came with them. */
+/** Larger commands get their own allocation. Received ones are not copied, because they fill most of their buffer. */
 const LONG_BYTES = SLAB_BYTES / 8;
 let slab = Buffer.alloc(0);
 let used = 0;

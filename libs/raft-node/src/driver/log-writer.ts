@@ -5,7 +5,7 @@ import { encodeConfiguration, toLogEntry } from '../entry-codec';
 import type { HardState, LogEntry } from '../wal/record';
 import type { LogCache } from './log-cache';
 
-/** Replaces the state with a snapshot from the core; resolves when that is durable. */
+/** Replaces the state with a snapshot from the core. Resolves when that is durable. */
 export type InstallState = (snapshot: Snapshot) => Promise<void>;
 
 export type ObserveWrite = (entries: readonly LogEntry[]) => () => void;
@@ -15,14 +15,16 @@ export interface WriterParts {
   readonly cache: LogCache;
   readonly maxWriteBytes: number;
   readonly install: InstallState;
-  /** Called before a write of these entries. The function that it returns is called when they are durable. */
+  /** Called before these entries are written. The returned function is called when they are durable. */
   readonly observe?: ObserveWrite;
-  /** All writes up to this one are durable, and the cache shows them. */
+  /** Called when all writes up to this receipt are durable and visible in the cache. */
   onPersisted(receipt: StorageReceipt): void;
   fail(error: unknown): void;
 }
 
-/** Writes the output of the core in order, one sync at a time. Whatever arrives during a sync shares the next one. */
+/**
+ * Persists the core's output in order, one sync at a time. Everything that arrives during a sync shares the next one.
+ */
 export class LogWriter {
   private waiting: Ready[] = [];
   private running: Promise<void> | undefined;
@@ -75,8 +77,8 @@ export class LogWriter {
   }
 
   /**
-   * Takes as many writes as one sync should cover. A snapshot is processed alone, because its installation has several
-   * steps.
+   * Takes as many writes as one sync should cover. A snapshot is processed on its own, because installing it takes
+   * several steps.
    */
   private nextWrites(): Ready[] {
     let [count, bytes] = [0, 0];
@@ -89,7 +91,10 @@ export class LogWriter {
     return this.waiting.splice(0, count);
   }
 
-  /** Records the installation first: otherwise, after a crash, a state ahead of its log would look like a lost log. */
+  /**
+   * Records the installation in the log first. Otherwise, after a crash, a state that is ahead of its log would look
+   * like a lost log.
+   */
   private async install({ hardState, entries }: Ready, snapshot: Snapshot): Promise<void> {
     const { log, cache, install } = this.parts;
     const { index, term, configuration } = snapshot;
@@ -102,7 +107,7 @@ export class LogWriter {
     if (entries.length > 0) await log.write([{ hardState: null, entries: entries.map(toLogEntry) }]);
   }
 
-  /** Merges consecutive entries into one run, unless a term or vote has to be written between them. */
+  /** Merges consecutive entries into one write, unless a term or vote must be written between them. */
   private stepsOf(work: readonly Ready[]): LogWrite[] {
     const steps: { readonly hardState: LogWrite['hardState']; readonly entries: LogEntry[] }[] = [];
     for (const { hardState, entries } of work) {
@@ -116,7 +121,10 @@ export class LogWriter {
     return steps;
   }
 
-  /** The commit index changes constantly and need not be durable: only a new term or vote is written. */
+  /**
+   * Returns the hard state only if the term or vote changed. The commit index changes constantly and need not be
+   * durable.
+   */
   private newPromise({ term, vote }: HardState): HardState | null {
     if (term === this.promised.term && vote === this.promised.vote) return null;
     return (this.promised = { term, vote });

@@ -10,10 +10,10 @@ interface Waiting {
   readonly reject: (error: LogError) => void;
 }
 
-/** Temporary refusals: the change is requested again until its deadline. */
+/** Transient rejections, after which the change is retried until its deadline. */
 const passing = new Set<RefusalReason>(['term-not-committed', 'transferring']);
 
-/** Handles requests to this leader to change the membership. */
+/** Handles membership change requests on the leader. */
 export class MembershipChanges {
   private waiting: Waiting[] = [];
 
@@ -54,8 +54,12 @@ export class MembershipChanges {
     for (const each of [...this.waiting]) {
       if (now < each.deadlineMs) continue;
       if (each.place === null)
-        this.settle(each, new LogError('no-leader', 'The leader could not make the change in time.'));
-      else this.settle(each, new LogError('outcome-unknown', 'The change was not seen to be committed in time.'));
+        this.settle(each, new LogError('no-leader', 'The leader could not start the change in time.'));
+      else
+        this.settle(
+          each,
+          new LogError('outcome-unknown', 'The change was not confirmed as committed before the deadline.'),
+        );
     }
     if (this.waiting.some(({ place }) => place === null)) this.wake();
   }
@@ -64,7 +68,7 @@ export class MembershipChanges {
     for (const each of [...this.waiting]) this.settle(each, error);
   }
 
-  /** A joint configuration is only half of the change. */
+  /** A joint configuration is only the first half of a change. */
   private onCommitted(each: Waiting, { configuration }: Entry & { readonly type: 'configuration' }): void {
     if (!isJoint(configuration)) this.settle(each, undefined);
   }
@@ -76,10 +80,13 @@ export class MembershipChanges {
   }
 }
 
-/** The next leader may complete the change, or not. */
-const lost = new LogError('outcome-unknown', 'Leadership changed while the change was under way: look at the members.');
+/** The next leader may or may not complete the change. */
+const lost = new LogError(
+  'outcome-unknown',
+  'Leadership changed while the change was in progress. Check the member list.',
+);
 
 function refusal(reason: RefusalReason): LogError {
   if (reason === 'not-leader') return new LogError('no-leader', 'Leadership changed.', reason);
-  return new LogError('refused', `The membership cannot be changed so: ${reason}.`, reason);
+  return new LogError('refused', `This membership change is not allowed: ${reason}.`, reason);
 }

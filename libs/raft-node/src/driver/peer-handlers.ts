@@ -8,8 +8,8 @@ import type { RunningMember } from './running-member';
 const done = new Uint8Array(0);
 
 /**
- * Handles messages and requests of peers. The transport has verified their identity; here it matters whether they are
- * members.
+ * Handles messages and requests from peers. The transport has already authenticated them, so this checks only
+ * membership.
  */
 export class PeerHandlers<Result> implements TransportHandlers {
   constructor(
@@ -18,8 +18,8 @@ export class PeerHandlers<Result> implements TransportHandlers {
   ) {}
 
   /**
-   * A peer may only send its own messages. Whether it is a member is for the core to decide, because this node may lack
-   * the newest configuration.
+   * A peer may send messages only in its own name. The core decides whether it is a member, because this node may not
+   * have the latest configuration.
    */
   readonly onMessage = (message: Message, from: PeerIdentity): void => {
     if (from.clusterId !== this.clusterId || message.from !== memberId(from.nodeId, from.incarnation)) return;
@@ -31,7 +31,7 @@ export class PeerHandlers<Result> implements TransportHandlers {
     if (running === undefined) throw new PeerError('not-leader', 'This node is starting.');
     const member = memberId(from.nodeId, from.incarnation);
     if (from.clusterId !== this.clusterId || !running.isMember(member)) {
-      throw new PeerError('not-a-member', `${member} is no member of this cluster.`);
+      throw new PeerError('not-a-member', `${member} is not a member of this cluster.`);
     }
     switch (method) {
       case 'propose':
@@ -46,7 +46,7 @@ export class PeerHandlers<Result> implements TransportHandlers {
       }
       default:
         if (method.startsWith('snapshot/')) return running.traffic.serve(method, body, member);
-        throw new PeerError('unknown-method', `This node does not know ${method}.`);
+        throw new PeerError('unknown-method', `This node does not support ${method}.`);
     }
   };
 

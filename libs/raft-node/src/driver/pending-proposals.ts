@@ -4,7 +4,7 @@ import type { Entry } from '@config-guardian/raft';
 import { countOf, HEADER_BYTES, originOf, withHeader } from './command-header';
 import type { LogLimits } from './limits';
 
-/** The state of the current attempt. A sent proposal may be in the leader's log; an appended one is in a log. */
+/** The state of the current attempt. A sent proposal may be in the leader's log, and an appended one is in a log. */
 export type Attempt =
   | { readonly state: 'waiting'; readonly notBefore: number }
   | { readonly state: 'sent'; readonly to: string }
@@ -22,7 +22,7 @@ export interface Pending<Result> {
   mayBeLogged: boolean;
 }
 
-/** The proposals of this node without a result, identified by their header. */
+/** This node's proposals that have no result yet, identified by their command header. */
 export class PendingProposals<Result> {
   private readonly byCount = new Map<number, Pending<Result>>();
   private readonly origin: number;
@@ -49,13 +49,13 @@ export class PendingProposals<Result> {
     return this.byCount.has(pending.count);
   }
 
-  /** Why a proposal of this size is refused at the moment; undefined if it is not. */
+  /** Returns the error with which to reject a proposal of this size, or undefined if it is within the limits. */
   refusal(bytes: number): LogError | undefined {
     const { maxEntryBytes, maxPending, maxPendingBytes } = this.limits;
     if (bytes > maxEntryBytes)
-      return new LogError('too-large', `A proposal of ${bytes} bytes is larger than ${maxEntryBytes}.`);
+      return new LogError('too-large', `A proposal of ${bytes} bytes exceeds the limit of ${maxEntryBytes}.`);
     if (this.size >= maxPending || (this.size > 0 && this.bytes + bytes > maxPendingBytes)) {
-      return new LogError('overloaded', `${this.size} proposals are waiting for their result: try again later.`);
+      return new LogError('overloaded', `${this.size} proposals are already pending. Try again later.`);
     }
     return undefined;
   }
@@ -80,7 +80,7 @@ export class PendingProposals<Result> {
     return pending;
   }
 
-  /** Called for each applied entry. If it is one of these, its caller gets the result, whichever attempt it was. */
+  /** Called for each applied entry. If it is a pending proposal, resolves it, whichever attempt the entry came from. */
   settle(entry: Entry, result: Result): void {
     if (entry.type !== 'command') return;
     if (this.byCount.size === 0 || originOf(entry.data) !== this.origin) return;
@@ -96,7 +96,7 @@ export class PendingProposals<Result> {
     pending.reject(error);
   }
 
-  /** Rejects the proposals whose time is over, each with its own `error`. */
+  /** Rejects each proposal whose deadline has passed, using `error` to build its error. */
   expire(now: number, error: (pending: Pending<Result>) => LogError): void {
     if (now < this.nextDeadline) return;
     this.nextDeadline = Infinity;

@@ -22,9 +22,9 @@ export interface ProposingParts {
   readonly limits: LogLimits;
   readonly clock: Clock;
   readonly random: () => number;
-  /** Undefined in a group of one. */
+  /** Undefined in a single-node cluster. */
   readonly link: Pick<Transport, 'request'> | undefined;
-  /** False while the wall clock of this leader is unreliable. */
+  /** False while this leader's wall clock is unreliable. */
   readonly mayStamp: () => boolean;
   readonly wake: () => void;
 }
@@ -35,13 +35,13 @@ interface Forwarded {
   readonly reject: (error: PeerError) => void;
 }
 
-/** A leader answers as soon as it has appended. After this much silence, it or the connection is gone. */
+/** A leader responds as soon as it has appended, so this much silence means that it or the connection is down. */
 const FORWARD_MS = 2_000;
 const FORWARD_BYTES = 1 << 20;
 const FIRST_PAUSE_MS = 10;
 const LONGEST_PAUSE_MS = 200;
 
-/** After these refusals the entry was certainly not appended. */
+/** Rejections after which the entry was definitely not appended. */
 const refusals = new Set<string>([
   'unreachable',
   'not-leader',
@@ -52,15 +52,15 @@ const refusals = new Set<string>([
 ]);
 
 /**
- * Sends this node's proposals to the leader's log, here or over the network, and repeats them until one attempt is
- * applied here or the time is over. If this node leads, it also accepts the proposals of followers.
+ * Gets this node's proposals into the leader's log, locally or over the network, and retries until one attempt is
+ * applied here or the deadline passes. On the leader, it also accepts proposals forwarded by followers.
  */
 export class Proposing<Result> {
   readonly pending: PendingProposals<Result>;
   private waiting: Pending<Result>[] = [];
   private forwarded: Forwarded[] = [];
   private lastStamp = 0;
-  private requests = { underWay: 0, since: 0 };
+  private requests = { inFlight: 0, since: 0 };
   private appliedTerm = 0;
 
   constructor(private readonly parts: ProposingParts) {
@@ -76,7 +76,9 @@ export class Proposing<Result> {
     });
   }
 
-  /** Takes proposals of another node. Resolves with the position of the first when all are in this leader's log. */
+  /**
+   * Accepts another node's proposals. Resolves with the position of the first one once all are in this leader's log.
+   */
   takeForwarded(body: Uint8Array): Promise<Uint8Array> {
     const commands = decodeForwarded(body, HEADER_BYTES, HEADER_BYTES + this.parts.limits.maxEntryBytes);
     return new Promise((resolve, reject) => {
@@ -89,7 +91,7 @@ export class Proposing<Result> {
     return this.waiting.length > 0 || this.forwarded.length > 0;
   }
 
-  /** Passes waiting proposals to the core, or sends them to the leader. */
+  /** Passes waiting proposals to the core, or forwards them to the leader. */
   gather(): void {
     if (!this.isWaiting) return;
     const { view, mayStamp, link } = this.parts;
@@ -108,7 +110,7 @@ export class Proposing<Result> {
     this.onTermReached(entries.at(-1)!.term);
   }
 
-  /** The state was replaced, and may include what this node proposed. Proposing it again returns the first outcome. */
+  /** The snapshot may already include this node's proposals. Proposing them again returns their original outcome. */
   onInstalled({ index, term }: Position): void {
     for (const pending of this.pending.values()) {
       const { attempt } = pending;
@@ -117,7 +119,7 @@ export class Proposing<Result> {
     this.onTermReached(term);
   }
 
-  /** Proposals that the old leader has not answered are sent to the new one too. */
+  /** Resends to the new leader any proposals that the old leader has not acknowledged. */
   onLeaderChange(): void {
     const { view } = this.parts;
     for (const pending of this.pending.values()) {
@@ -139,24 +141,24 @@ export class Proposing<Result> {
     for (const { reject } of this.forwarded.splice(0)) reject(new PeerError('disconnected', unwritten.message));
   }
 
-  /** Proposals that arrive during a request are sent with the next one. */
+  /** Proposals that arrive while a request is in flight are sent with the next one. */
   private isHeldByRequest(): boolean {
-    const { underWay, since } = this.requests;
-    return underWay > 0 && this.parts.clock.monotonic() - since <= LONGEST_WAIT_MS;
+    const { inFlight, since } = this.requests;
+    return inFlight > 0 && this.parts.clock.monotonic() - since <= LONGEST_WAIT_MS;
   }
 
   private onRequestEnd(): void {
-    this.requests.underWay -= 1;
+    this.requests.inFlight -= 1;
     if (this.waiting.length > 0) this.parts.wake();
   }
 
   private late(pending: Pending<Result>): LogError {
     if (mayBeWritten(pending))
-      return new LogError('outcome-unknown', 'The proposal was not seen to be committed in time.');
-    return new LogError('no-leader', 'No leader took the proposal in time.');
+      return new LogError('outcome-unknown', 'The proposal was not confirmed as committed before the deadline.');
+    return new LogError('no-leader', 'No leader accepted the proposal in time.');
   }
 
-  /** Terms never decrease in a log, so a proposal of an earlier term that was not applied until now is lost. */
+  /** Terms never decrease in a log, so a proposal from an earlier term that has not been applied by now is lost. */
   private onTermReached(term: number): void {
     if (term <= this.appliedTerm) return;
     this.appliedTerm = term;
@@ -211,10 +213,7 @@ export class Proposing<Result> {
 
   private onRefusal(pending: Pending<Result>, reason: RefusalReason | (string & {})): void {
     if (reason === 'overloaded' && !pending.mayBeLogged) {
-      this.pending.reject(
-        pending,
-        new LogError('overloaded', 'The leader cannot take more just now: try again later.'),
-      );
+      this.pending.reject(pending, new LogError('overloaded', 'The leader is overloaded. Try again later.'));
     } else this.again(pending, pending.mayBeLogged);
   }
 
@@ -224,7 +223,7 @@ export class Proposing<Result> {
     const attempt = { state: 'sent', to } as const;
     const commands = batch.map(commandOf);
     for (const pending of batch) pending.attempt = attempt;
-    this.requests = { underWay: this.requests.underWay + 1, since: now };
+    this.requests = { inFlight: this.requests.inFlight + 1, since: now };
     const longest = Math.max(...batch.map(({ deadlineMs }) => deadlineMs - now));
     const timeoutMs = Math.max(1, Math.min(FORWARD_MS, longest));
     const isStill = (pending: Pending<Result>): boolean => this.pending.has(pending) && pending.attempt === attempt;
@@ -251,14 +250,14 @@ export class Proposing<Result> {
   }
 }
 
-/** Copies the bytes for a repeated attempt: an entry of an earlier one may still be in the log, and must not change. */
+/** Copies the command for a retry, because an earlier attempt's entry may still be in the log and must not change. */
 function commandOf<Result>(pending: Pending<Result>): Buffer {
   pending.tries += 1;
   return pending.tries === 1 ? pending.command : Buffer.from(pending.command);
 }
 
 function refusalOf(reason: RefusalReason): PeerError {
-  return new PeerError(reason, `The proposal was refused: ${reason}.`);
+  return new PeerError(reason, `The proposal was rejected: ${reason}.`);
 }
 
 function* portions<Result>(batch: readonly Pending<Result>[]): Generator<readonly Pending<Result>[]> {

@@ -9,7 +9,9 @@ interface Waiter {
   readonly reject: (error: LogError) => void;
 }
 
-/** Read barriers. All that arrive in one turn share one request to the core, which is repeated if it fails. */
+/**
+ * ReadIndex requests. All reads that arrive in one turn share one request to the core, which is retried if it fails.
+ */
 export class Reads {
   private waiting: Waiter[] = [];
   private readonly asked = new Map<number, readonly Waiter[]>();
@@ -66,7 +68,7 @@ export class Reads {
   private within(now: number, waiters: readonly Waiter[]): Waiter[] {
     return waiters.filter(({ deadlineMs, reject }) => {
       if (deadlineMs > now) return true;
-      reject(new LogError('no-leader', 'No leader could confirm that it still leads.'));
+      reject(new LogError('no-leader', 'No leader could confirm its leadership in time.'));
       return false;
     });
   }

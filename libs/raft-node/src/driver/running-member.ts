@@ -45,20 +45,23 @@ export interface MemberParts<Result> {
   /** The directory for snapshots that are being sent or received. */
   readonly snapshotsDirectory: string | undefined;
   readonly observeWrite: ObserveWrite | undefined;
-  /** Throws if another process has taken the data directory. */
+  /** Throws if another process has taken over the data directory. */
   readonly assertHeld: (() => void) | undefined;
   readonly warn: (message: string) => void;
   readonly fail: (error: unknown) => void;
 }
 
-/** A failed candidacy is tried again after 150 to 300 ms. */
+/** A failed election is retried after 150 to 300 ms. */
 const CANDIDACY_TICKS = 15;
-/** The most unacknowledged data to one member: half of its connection's queue, so that no append is dropped there. */
+/**
+ * The limit on unacknowledged data per member. It is half of the connection's send queue, so that no append is dropped
+ * there.
+ */
 const INFLIGHT_BYTES = 8 << 20;
-/** The most data that is encoded and sent at once to a member that is far behind. */
+/** The maximum amount of data encoded and sent in one message to a member that is far behind. */
 const MESSAGE_BYTES = 256 << 10;
 
-/** A running member: the core, and everything around it that carries out its decisions. */
+/** A running Raft member: the core, plus the components that carry out its decisions. */
 export class RunningMember<Result> {
   readonly node: RawNode;
   readonly loop: CoreLoop;
@@ -133,8 +136,8 @@ export class RunningMember<Result> {
       isAppendComing: () => this.proposing.isWaiting && this.isHeldByBatch,
     });
     this.queue = new ApplyQueue({ consumer, fail, onApplied: (...done) => this.onApplied(...done) });
-    // After a pause of the process, received messages are read before a timeout can pass: the others may not have been
-    // silent.
+    // After a process pause, received messages must be read before a timeout can fire, because the peers may not have
+    // been silent.
     this.ticker = new Ticker(clock, Math.ceil(electionTicks / 4), (count) => this.tick(count));
   }
 
@@ -159,7 +162,7 @@ export class RunningMember<Result> {
   receive(message: Message): void {
     this.contacts.record(message.from);
     const { cache, limits } = this.parts;
-    // This member's own consumer cannot keep up. To the leader it is a slow member, which gets the entries again.
+    // This member's consumer cannot keep up. The leader sees a slow follower and resends the entries later.
     const tooMuch = message.type === 'append' && message.entries.length > 0;
     if (tooMuch && cache.unappliedBytes > 2 * limits.maxUnappliedBytes) return;
     if (message.type === 'snapshot') return this.traffic.receive(message);
@@ -169,7 +172,7 @@ export class RunningMember<Result> {
 
   /** Executes a request to the leader. */
   serve(request: LeaderRequest, deadlineMs: number): Promise<void> {
-    if (!this.parts.view.leads) return Promise.reject(new LogError('no-leader', 'This node does not lead.'));
+    if (!this.parts.view.leads) return Promise.reject(new LogError('no-leader', 'This node is not the leader.'));
     if (request.method === 'change-membership') return this.changes.change(request.change, deadlineMs);
     return this.transfers.transfer(request.to, deadlineMs);
   }
@@ -190,7 +193,10 @@ export class RunningMember<Result> {
     return membersOf(this.node.status().configuration).includes(member);
   }
 
-  /** A synchronous commit covers everything up to `index`: the log may be cut back to what its limits keep. */
+  /**
+   * Called when a synchronous commit covers everything up to `index`, so the log may be compacted down to its retention
+   * limits.
+   */
   release(index: number): void {
     const { cache, log, limits, fail } = this.parts;
     const applied = this.appliedIndex.value;
@@ -204,7 +210,7 @@ export class RunningMember<Result> {
     log.cutPrefix(cut).catch(fail);
   }
 
-  /** Resolves when all started writes are on disk. */
+  /** Resolves when all writes in progress are on disk. */
   async idle(): Promise<void> {
     await this.writer.idle();
   }
@@ -232,7 +238,7 @@ export class RunningMember<Result> {
   }
 
   private process(ready: Ready): void {
-    // A process that lost its directory while it was paused must not send, vote, write or answer.
+    // A process that lost its directory lock while paused must not send, vote, write or respond.
     this.parts.assertHeld?.();
     const { softState, receipt, messages, committed, readStates, abortedReads } = ready;
     if (softState !== null || ready.hardState !== null) this.updateView(ready);
@@ -276,7 +282,7 @@ export class RunningMember<Result> {
     this.loop.wake();
   }
 
-  /** Earlier entries are part of the snapshot, and nothing else is applied until it is durable. */
+  /** Earlier entries are covered by the snapshot, and nothing else is applied until it is durable. */
   private async install(snapshot: Snapshot): Promise<void> {
     this.queue.suspend();
     await this.traffic.install(snapshot);

@@ -55,7 +55,7 @@ export function runningStatus<Result>(
   };
 }
 
-/** Until a member has answered, `next` is where the log ended at the election. */
+/** Until a member has responded, `next` reflects where the log ended at the time of the election. */
 function missingOf({ match, next }: MemberStatus, { firstIndex, lastIndex }: Status): number {
   const held = Math.max(match || next - 1, firstIndex - 1);
   return Math.max(0, lastIndex - held);

@@ -1,7 +1,7 @@
 import type { Clock } from '../clock';
 import { Ticker } from './ticker';
 
-/** A clock on which a timer can be late. */
+/** A fake clock whose timers can fire late. */
 function aClock(): { clock: Clock; advance(ms: number): void } {
   let [now, work] = [500, (): void => undefined];
   const clock: Clock = {
@@ -21,8 +21,8 @@ function aClock(): { clock: Clock; advance(ms: number): void } {
   };
 }
 
-describe('the ticker', () => {
-  it('makes up for a late timer, up to its limit, and forgets what a pause would make of it', () => {
+describe('Ticker', () => {
+  it('catches up after a late timer up to its limit, and drops the ticks beyond it', () => {
     const { clock, advance } = aClock();
     const ticks: number[] = [];
     const ticker = new Ticker(clock, 25, (count) => ticks.push(count));

@@ -3,8 +3,9 @@ import type { Clock } from '../clock';
 export const TICK_MS = 10;
 
 /**
- * Turns time into ticks. A late timer is caught up, so that a busy event loop does not lengthen timeouts, but only up
- * to `mostAtOnce`: after a pause of the process, waiting messages must be read before a peer counts as silent.
+ * Converts elapsed time to ticks. It catches up after a late timer, so that a busy event loop does not lengthen
+ * timeouts, but only up to `maxTicksAtOnce`: after a process pause, queued messages must be read before a peer counts
+ * as silent.
  */
 export class Ticker {
   private cancel: () => void = () => undefined;

@@ -9,7 +9,7 @@ interface Waiting {
   readonly reject: (error: LogError) => void;
 }
 
-/** Hands leadership over from this node to another. */
+/** Transfers leadership from this node to another. */
 export class Transfers {
   private waiting: Waiting[] = [];
 
@@ -19,7 +19,7 @@ export class Transfers {
     private readonly wake: () => void,
   ) {}
 
-  /** Asks the named node, or the voter that is furthest along, to take over. */
+  /** Asks the specified node, or the most up-to-date voter, to take over. */
   begin(to: string | null): { readonly ok: true } | Refused {
     const member = this.target(to);
     if (member === undefined) return { ok: false, reason: 'not-a-voter' };
@@ -31,9 +31,7 @@ export class Transfers {
   transfer(to: string | null, deadlineMs: number): Promise<void> {
     const begun = this.begin(to);
     if (!begun.ok) {
-      return Promise.reject(
-        new LogError('refused', `Leadership cannot be handed over: ${begun.reason}.`, begun.reason),
-      );
+      return Promise.reject(new LogError('refused', `Cannot transfer leadership: ${begun.reason}.`, begun.reason));
     }
     return new Promise((resolve, reject) => this.waiting.push({ deadlineMs, resolve, reject }));
   }
@@ -43,13 +41,13 @@ export class Transfers {
     for (const { resolve } of this.waiting.splice(0)) resolve();
   }
 
-  /** The core gives up by itself after an election timeout. */
+  /** The core aborts a transfer by itself after an election timeout. */
   expire(now: number): void {
     if (this.waiting.length === 0) return;
     const givenUp = this.view.leads && this.node.status().transferee === null;
     this.waiting = this.waiting.filter(({ deadlineMs, reject }) => {
       if (!givenUp && now < deadlineMs) return true;
-      reject(new LogError('refused', 'Nobody took leadership over in time.', 'not-a-voter'));
+      reject(new LogError('refused', 'No node took over leadership in time.', 'not-a-voter'));
       return false;
     });
   }

@@ -1,7 +1,7 @@
 import { closeSync, existsSync, fsyncSync, openSync, readFileSync, renameSync, rmSync, writeSync } from 'node:fs';
 import { dirname } from 'node:path';
 
-/** A small JSON file that no crash can leave half written. */
+/** A small JSON file that is replaced atomically, so a crash cannot leave it half written. */
 export class DurableFile<Content> {
   constructor(private readonly path: string) {}
 

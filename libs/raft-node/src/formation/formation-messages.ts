@@ -2,9 +2,11 @@ import type { MemberId } from '@config-guardian/raft';
 import type { FormationPlan } from './formation-plan';
 
 /**
- * The answer of a node to one that wants to form a cluster. `empty`: it has neither log nor plan. `forming`: it has
- * promised to take part. `formed`: it has a log. `takesStartIndex`: its log can begin at the index in the plan, which a
- * node of release 0.1 cannot do.
+ * A node's response to a peer that wants to form a cluster.
+ * - `empty`: the node has neither a log nor a plan.
+ * - `forming`: it has promised to take part.
+ * - `formed`: it has a log.\n`takesStartIndex` means that its log can start at the plan's index, which release 0.1 does
+ * not support.
  */
 export type FormationStatus =
   | { readonly state: 'empty'; readonly takesStartIndex?: true }

@@ -4,19 +4,19 @@ import { randomUUID } from 'node:crypto';
 import type { LogIdentity } from '../wal/record';
 import { startIndexOf } from './start-index';
 
-/** The cluster that is to be formed: its id, and the incarnation of each first member. */
+/** The cluster to be formed: its ID, and the incarnation of each founding member. */
 export interface FormationPlan {
   readonly clusterId: string;
   readonly incarnations: Readonly<Record<string, string>>;
-  /** As in `FirstLog`. Release 0.1 neither writes nor reads it, and its logs begin with entry 1. */
+  /** See `InitialLog`. Release 0.1 neither writes nor reads this, and its logs start at entry 1. */
   readonly startIndex?: number;
 }
 
-/** What the log of a member begins with. */
+/** The values that a member's new log starts with. */
 export interface FirstLog {
   readonly identity: LogIdentity;
   readonly configuration: Configuration;
-  /** The index that the first entry follows; 0 unless given. */
+  /** The index before the first entry. Defaults to 0. */
   readonly startIndex?: number;
 }
 
@@ -35,7 +35,7 @@ export function membersOf({ incarnations }: FormationPlan): readonly MemberId[] 
 
 export function firstLogOf(plan: FormationPlan, nodeId: string): FirstLog {
   const incarnation = plan.incarnations[nodeId];
-  if (incarnation === undefined) throw new Error(`${nodeId} is not among the members of the cluster that is formed`);
+  if (incarnation === undefined) throw new Error(`${nodeId} is not a member of the cluster being formed`);
   return {
     identity: { clusterId: plan.clusterId, nodeId, incarnation },
     configuration: configuration(membersOf(plan)),
@@ -43,5 +43,5 @@ export function firstLogOf(plan: FormationPlan, nodeId: string): FirstLog {
   };
 }
 
-/** A group of one needs nobody's consent. */
+/** Returns the initial log of a single-node cluster, which needs no agreement with peers. */
 export const loneMember = (nodeId: string): FirstLog => firstLogOf(newPlan([nodeId]), nodeId);

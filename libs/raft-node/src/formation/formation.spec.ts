@@ -13,14 +13,14 @@ import { startIndexOf } from './start-index';
 const ids = ['node-1', 'node-2', 'node-3'];
 const peers = new Map(ids.map((id) => [id, `127.0.0.1:${id}`]));
 
-/** Nodes that call each other directly. A node can be down, and all requests after a certain number can fail. */
+/** Nodes that call each other directly. A node can be down, and requests can be made to fail after a given number. */
 class Nodes {
   readonly root = mkdtempSync(join(tmpdir(), 'config-guardian-formation-'));
   readonly answers = new Map<string, (method: string, body: Uint8Array) => Uint8Array>();
   readonly logs = new Map<string, FirstLog>();
   readonly told: string[] = [];
   readonly over = new AbortController();
-  /** Requests that still arrive before everything is cut; negative: no limit. */
+  /** How many more requests are delivered before the network fails. Negative means no limit. */
   left = -1;
 
   formation(nodeId: string, members: ReadonlyMap<string, string> = peers): Formation {
@@ -34,7 +34,7 @@ class Nodes {
     return formation;
   }
 
-  /** Runs the formation of a node, which has a log afterwards. */
+  /** Runs a node's formation and then marks the node as having a log. */
   async run(nodeId: string, formation: Formation, signal = AbortSignal.timeout(120_000)): Promise<FirstLog> {
     const first = await formation.run(this, AbortSignal.any([this.over.signal, signal]));
     this.hasLog(nodeId, first);
@@ -50,18 +50,18 @@ class Nodes {
   }
 
   setPeers(): void {
-    // Everybody reaches everybody.
+    // Nothing to do: every node can reach every other.
   }
 
   request(nodeId: string, method: string, body: Uint8Array): Promise<Uint8Array> {
     const answer = this.answers.get(nodeId);
-    if (!answer || this.left === 0) return Promise.reject(new PeerError('unreachable', `${nodeId} is not there`));
+    if (!answer || this.left === 0) return Promise.reject(new PeerError('unreachable', `${nodeId} is down`));
     this.left -= 1;
     return Promise.resolve().then(() => answer(method, body));
   }
 }
 
-describe('forming a cluster', () => {
+describe('Formation', () => {
   let nodes: Nodes;
   beforeEach(() => (nodes = new Nodes()));
   afterEach(() => {
@@ -69,7 +69,7 @@ describe('forming a cluster', () => {
     rmSync(nodes.root, { recursive: true });
   });
 
-  it('gives all nodes one cluster id and the same members, in whatever order they come', async () => {
+  it('gives all nodes the same cluster ID and members, whatever order they start in', async () => {
     const third = nodes.run('node-3', nodes.formation('node-3'));
     const second = nodes.run('node-2', nodes.formation('node-2'));
     const first = nodes.run('node-1', nodes.formation('node-1'));
@@ -81,13 +81,13 @@ describe('forming a cluster', () => {
     );
   });
 
-  it('lets all logs start at one place, far from that of any other cluster', async () => {
+  it("starts all logs at the same index, far from any other cluster's", async () => {
     const [first, ...others] = await Promise.all(ids.map((id) => nodes.run(id, nodes.formation(id))));
     expect(first?.startIndex).toBe(startIndexOf(first!.identity.clusterId));
     for (const { startIndex } of others) expect(startIndex).toBe(first?.startIndex);
   });
 
-  it('lets all logs begin with entry 1 when a peer of release 0.1 knows nothing else', async () => {
+  it('starts all logs at entry 1 if a peer runs release 0.1', async () => {
     const old = nodes.formation('node-3');
     const running = nodes.run('node-3', old);
     nodes.answers.set('node-3', (method, body) => {
@@ -98,7 +98,7 @@ describe('forming a cluster', () => {
     expect(logs.map(({ startIndex }) => startIndex)).toEqual([0, 0, 0]);
   });
 
-  it('waits until every peer is there, and names those who are not', async () => {
+  it('waits for every peer and logs which ones are missing', async () => {
     const waiting = nodes.run('node-1', nodes.formation('node-1'));
     const other = nodes.run('node-2', nodes.formation('node-2'));
     await eventually(() => nodes.told.includes('waiting for node-3'));
@@ -106,13 +106,13 @@ describe('forming a cluster', () => {
     await Promise.all([waiting, other, nodes.run('node-3', nodes.formation('node-3'))]);
   });
 
-  it('refuses a node that was wiped, and leaves the others alone', async () => {
+  it('rejects a node whose disk was wiped, without affecting the others', async () => {
     await Promise.all(ids.map((id) => nodes.run(id, nodes.formation(id))));
     await expect(nodes.run('node-1', nodes.formation('node-1'))).rejects.toThrow(FormationRefused);
-    await expect(nodes.run('node-3', nodes.formation('node-3'))).rejects.toThrow('does not vote again');
+    await expect(nodes.run('node-3', nodes.formation('node-3'))).rejects.toThrow('must not vote again');
   });
 
-  it('never makes two clusters, wherever the planner dies, and goes on when it returns', async () => {
+  it('never forms two clusters, whenever the coordinator crashes, and resumes when it restarts', async () => {
     for (let left = 0; left <= 6; left++) {
       nodes = new Nodes();
       const directory = mkdtempSync(join(nodes.root, 'node-1-'));
@@ -134,7 +134,7 @@ describe('forming a cluster', () => {
     nodes = new Nodes();
   });
 
-  it('lets a first member that was down while the others began go on by the plan on its disk', async () => {
+  it('lets a founding member that was down during formation continue from its stored plan', async () => {
     const directory = mkdtempSync(join(nodes.root, 'node-3-'));
     const promised = nodes.formationIn(directory, 'node-3');
     const plan = { clusterId: 'cluster-1', incarnations: { 'node-1': 'a', 'node-2': 'b', 'node-3': 'c' } };
@@ -151,14 +151,14 @@ describe('forming a cluster', () => {
     expect(readdirSync(directory)).toEqual([]);
   });
 
-  it('refuses when the peers are not told the same members', async () => {
+  it('fails if the peers are configured with different members', async () => {
     const others = [
       nodes.formation('node-2', new Map([...peers, ['node-4', '127.0.0.1:4']])),
       nodes.formation('node-3'),
     ];
     void others.map((other, at) => nodes.run(`node-${at + 2}`, other).catch(() => undefined));
     await expect(nodes.run('node-1', nodes.formation('node-1'))).rejects.toThrow(
-      'CLUSTER_PEERS names node-1, node-2, node-3, node-4 here and node-1, node-2, node-3 at the node that forms',
+      'CLUSTER_PEERS lists node-1, node-2, node-3, node-4 here but node-1, node-2, node-3 on the node that is forming',
     );
   });
 });

@@ -9,30 +9,30 @@ import { decodeJson, encodeJson, formationMethods } from './formation-messages';
 import type { FirstLog, FormationPlan } from './formation-plan';
 import { firstLogOf, newPlan } from './formation-plan';
 
-/** What forming needs of the transport. */
+/** The part of the transport that formation uses. */
 type FormationTransport = Pick<Transport, 'request' | 'setPeers'>;
 
 const retryMs = 250;
 const requestTimeoutMs = 2_000;
 
-/** This node must not take part. The message says why, and what to do. */
+/** This node must not form or join the cluster. The message says why and what to do. */
 export class FormationRefused extends Error {
   override readonly name = 'FormationRefused';
 }
 
 export interface FormationOptions {
   readonly nodeId: string;
-  /** Every first member by node id, this node among them: `host:port`. */
+  /** The `host:port` of every founding member, including this node, by node ID. */
   readonly peers: ReadonlyMap<string, string>;
-  /** Where the promise to take part is kept until the log exists. */
+  /** Where the plan is stored until the log exists. */
   readonly directory: string;
   readonly log: (message: string) => void;
 }
 
 /**
- * Forms a cluster of empty nodes, once. The node with the lowest id makes a plan. Each node stores the plan before any
- * log begins. If a node has neither log nor plan while another has a log, its disk was emptied: it may have voted
- * before, and must not take part again under the same name.
+ * Bootstraps a cluster from empty nodes, exactly once. The node with the lowest ID creates a plan, and every node
+ * stores it before any log is created. If a node has neither a log nor a plan while another has a log, its disk was
+ * wiped. It may have voted before, so it must not rejoin under the same ID.
  */
 export class Formation {
   private readonly file: DurableFile<FormationPlan>;
@@ -53,9 +53,7 @@ export class Formation {
       if (plan) return firstLogOf(plan, nodeId);
       const waiting = this.missing.join(', ');
       if (waiting !== told) {
-        this.options.log(
-          waiting === '' ? 'every peer is there, the cluster is being formed' : `waiting for ${waiting}`,
-        );
+        this.options.log(waiting === '' ? 'all peers are reachable, forming the cluster' : `waiting for ${waiting}`);
         told = waiting;
       }
       await delay(retryMs, undefined, { signal });
@@ -66,7 +64,7 @@ export class Formation {
     this.file.remove();
   }
 
-  /** Answers the other nodes as long as this one has no log. */
+  /** Handles requests from peers while this node has no log. */
   answer(method: string, body: Uint8Array): Uint8Array {
     switch (method) {
       case formationMethods.status:
@@ -76,7 +74,7 @@ export class Formation {
       case formationMethods.commit:
         return encodeJson(this.commit(decodeJson(body) as Pick<FormationPlan, 'clusterId'>));
       default:
-        throw new PeerError('not-formed', `${this.options.nodeId} belongs to no cluster yet`);
+        throw new PeerError('not-formed', `${this.options.nodeId} does not belong to a cluster yet`);
     }
   }
 
@@ -92,7 +90,10 @@ export class Formation {
       [...ids].sort().join(', '),
     );
     if (theirs !== ours) {
-      throw new PeerError('peers-differ', `CLUSTER_PEERS names ${ours} here and ${theirs} at the node that forms`);
+      throw new PeerError(
+        'peers-differ',
+        `CLUSTER_PEERS lists ${ours} here but ${theirs} on the node that is forming the cluster`,
+      );
     }
     this.file.write(plan);
     return { prepared: true };
@@ -117,16 +118,19 @@ export class Formation {
     return this.lead(transport, others, takeStartIndex);
   }
 
-  /** The cluster exists already. A node that has kept its plan is one of the first members, and has not voted yet. */
+  /**
+   * Joins a cluster that already exists. A node that still has its plan is a founding member that has not voted yet.
+   */
   private adopt(peer: string, formed: Extract<FormationStatus, { state: 'formed' }>): FormationPlan {
     const { nodeId } = this.options;
     const plan = this.file.read();
     const own = plan === null ? '' : memberId(nodeId, plan.incarnations[nodeId] ?? '');
     if (plan?.clusterId === formed.clusterId && formed.members.includes(own)) return plan;
     throw new FormationRefused(
-      `${peer} belongs to cluster ${formed.clusterId} already, and this node has no log: its disk was emptied, or it was ` +
-        `never a member. What ${nodeId} promised before cannot be known, so it does not vote again. Remove ${nodeId} from the ` +
-        'cluster (DELETE /v1/cluster/members/{id}), then start it with a new NODE_ID and CLUSTER_JOIN instead of CLUSTER_PEERS.',
+      `${peer} already belongs to cluster ${formed.clusterId}, but this node has no log: its disk was wiped, or ` +
+        `it was never a member. The earlier votes of ${nodeId} are unknown, so it must not vote again. Remove ` +
+        `${nodeId} from the cluster (DELETE /v1/cluster/members/{id}), then start it with a new NODE_ID and with ` +
+        'CLUSTER_JOIN instead of CLUSTER_PEERS.',
     );
   }
 
@@ -139,7 +143,7 @@ export class Formation {
     this.file.write(plan);
     const prepared = await Promise.all(others.map((id) => this.ask(transport, id, 'prepare', plan)));
     if (prepared.some((answer) => answer === undefined)) return undefined;
-    // From here on no other plan is possible: every disk has this plan, or a log.
+    // No other plan is possible from here on, because every disk has either this plan or a log.
     await Promise.all(others.map((id) => this.ask(transport, id, 'commit', { clusterId: plan.clusterId })));
     return plan;
   }

@@ -10,7 +10,7 @@ import { Joining } from './joining';
 
 const from = {} as PeerIdentity;
 
-describe('joining a cluster', () => {
+describe('ClusterJoiner', () => {
   let directory: string;
   beforeEach(() => (directory = mkdtempSync(join(tmpdir(), 'config-guardian-joining-'))));
   afterEach(() => rmSync(directory, { recursive: true }));
@@ -28,12 +28,12 @@ describe('joining a cluster', () => {
       ...(lookup && { lookup }),
     });
 
-  it('asks one address after the other and begins an empty log in the cluster that takes it in', async () => {
+  it('tries each address in turn and starts an empty log in the cluster that accepts it', async () => {
     const asked: string[] = [];
     const transport = {
       requestAt: (address: string) => {
         asked.push(address);
-        if (address !== 'b:2') return Promise.reject(new PeerError('unreachable', 'nobody there'));
+        if (address !== 'b:2') return Promise.reject(new PeerError('unreachable', 'connection refused'));
         return Promise.resolve({ from, body: encodeJson({ clusterId: 'cluster-1' }) });
       },
     };
@@ -43,7 +43,7 @@ describe('joining a cluster', () => {
     expect(first.configuration.voters).toEqual([]);
   });
 
-  it('asks again under the same incarnation, also after a restart, until its log exists', async () => {
+  it('retries with the same incarnation, even after a restart, until its log exists', async () => {
     const seen: string[] = [];
     let refusals = 1;
     const transport = {
@@ -64,7 +64,7 @@ describe('joining a cluster', () => {
     expect(readdirSync(directory)).toEqual([]);
   });
 
-  it('finds the members through SRV records, asked anew each time', async () => {
+  it('discovers members through SRV records, looked up on every attempt', async () => {
     let lookups = 0;
     const lookup = (name: string) => {
       expect(name).toBe('_raft._tcp.config');
@@ -80,17 +80,17 @@ describe('joining a cluster', () => {
     expect(lookups).toBe(2);
   });
 
-  it('is taken in by a member that asks it, under the incarnation that it told', async () => {
-    const transport = { requestAt: () => Promise.reject(new PeerError('unreachable', 'nobody there')) };
+  it('joins when a member invites it, with the incarnation that it reported', async () => {
+    const transport = { requestAt: () => Promise.reject(new PeerError('unreachable', 'connection refused')) };
     const waiting = joining('a:1');
     const begun = waiting.run(transport, AbortSignal.timeout(120_000));
     const { incarnation, nodeId } = decodeJson(waiting.answer('cluster/waiting', encodeJson({}))) as JoinRequest;
     waiting.answer('cluster/invited', encodeJson({ clusterId: 'cluster-1' }));
     expect((await begun).identity).toEqual({ clusterId: 'cluster-1', nodeId, incarnation });
-    expect(() => waiting.answer('propose', encodeJson({}))).toThrow('node-4 belongs to no cluster yet');
+    expect(() => waiting.answer('propose', encodeJson({}))).toThrow('node-4 does not belong to a cluster yet');
   });
 
-  it.each(['node-id-used', 'node-not-joinable'])('gives up when the cluster refuses it for good: %s', async (code) => {
+  it.each(['node-id-used', 'node-not-joinable'])('gives up after a permanent rejection: %s', async (code) => {
     const transport = { requestAt: () => Promise.reject(new PeerError(code, 'node-4 is taken')) };
     const join = joining('a:1').run(transport, AbortSignal.timeout(120_000));
     await expect(join).rejects.toThrow(FormationRefused);

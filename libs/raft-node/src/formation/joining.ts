@@ -11,7 +11,7 @@ import type { FirstLog } from './formation-plan';
 import { resolveSrv } from 'node:dns/promises';
 
 export const joinMethod = 'cluster/join';
-/** The first asks a node whether it is waiting to join, the second tells it that it was added. */
+/** `waitingMethod` asks a node whether it is waiting to join. `invitedMethod` tells it that it has been added. */
 export const waitingMethod = 'cluster/waiting';
 export const invitedMethod = 'cluster/invited';
 
@@ -21,8 +21,8 @@ const retryMs = 1_000;
 const requestTimeoutMs = 15_000;
 
 /**
- * Codes that refuse a node for good: its id was used before, or its build is too old. The node tries again after all
- * other errors, but not after these, because each refusal by the log leaves an audit record.
+ * Permanent rejections: the node ID was used before, or the build is too old. All other errors are retried, but these
+ * are not, because each such rejection writes an audit record.
  */
 const lasting: ReadonlySet<string> = new Set(['node-id-used', 'node-not-joinable']);
 
@@ -31,7 +31,7 @@ export interface JoinRequest {
   readonly incarnation: string;
   readonly raftAddress: string;
   readonly apiAddress: string;
-  /** Its role once it has caught up. A learner stays one. */
+  /** The node's role once it has caught up. A learner stays a learner. */
   readonly role: 'voter' | 'learner';
 }
 
@@ -40,7 +40,7 @@ export interface JoinAnswer {
 }
 
 export interface JoiningOptions extends Omit<JoinRequest, 'incarnation'> {
-  /** As CLUSTER_JOIN: `host:port,...` or `srv:name`. */
+  /** The value of CLUSTER_JOIN: `host:port,...` or `srv:name`. */
   readonly join: string;
   readonly directory: string;
   readonly log: (message: string) => void;
@@ -48,8 +48,8 @@ export interface JoiningOptions extends Omit<JoinRequest, 'incarnation'> {
 }
 
 /**
- * Asks a cluster to add this empty node, unless a member adds it unasked. The node begins as a learner. Its incarnation
- * is stored, so that asking again is harmless.
+ * Asks a cluster to add this empty node, or waits for a member to invite it. The node starts as a learner. Its
+ * incarnation is stored on disk, so repeating the request is harmless.
  */
 export class Joining {
   private readonly file: DurableFile<{ readonly incarnation: string }>;
@@ -59,7 +59,10 @@ export class Joining {
     this.file = new DurableFile(join(options.directory, 'joining.json'));
   }
 
-  /** Resolves when this node may create its log, empty and without members. Call `finish` once the log exists. */
+  /**
+   * Resolves when this node may create its log, which starts empty and without members. Call `finish` once the log
+   * exists.
+   */
   async run(transport: JoinTransport, signal: AbortSignal): Promise<FirstLog> {
     const { nodeId, raftAddress, apiAddress, role } = this.options;
     const { incarnation } = this.readKept();
@@ -71,7 +74,7 @@ export class Joining {
       if (clusterId !== undefined) {
         return { identity: { clusterId, nodeId, incarnation }, configuration: configuration([]) };
       }
-      if (reason !== told) this.options.log(`not taken in yet: ${reason}`);
+      if (reason !== told) this.options.log(`not added to the cluster yet: ${reason}`);
       told = reason;
       await delay(retryMs, undefined, { signal });
     }
@@ -81,7 +84,7 @@ export class Joining {
     this.file.remove();
   }
 
-  /** Answers a member that wants to add this node, as long as this node has no log. */
+  /** Handles requests from a member that wants to add this node, while this node has no log. */
   answer(method: string, body: Uint8Array): Uint8Array {
     const { nodeId, raftAddress, apiAddress, role } = this.options;
     const { incarnation } = this.readKept();
@@ -92,7 +95,7 @@ export class Joining {
         this.invitedTo = (decodeJson(body) as JoinAnswer).clusterId;
         return encodeJson({});
       default:
-        throw new PeerError('not-formed', `${nodeId} belongs to no cluster yet`);
+        throw new PeerError('not-formed', `${nodeId} does not belong to a cluster yet`);
     }
   }
 
@@ -133,7 +136,9 @@ export class Joining {
 
 export type SrvLookup = (name: string) => Promise<readonly { readonly name: string; readonly port: number }[]>;
 
-/** The addresses of members: a list of `host:port`, or `srv:` and a name whose SRV records are looked up each time. */
+/**
+ * Resolves seed addresses from a list of `host:port`, or from `srv:name`, whose SRV records are looked up on each call.
+ */
 export async function seedAddresses(join: string, lookup: SrvLookup = resolveSrv): Promise<readonly string[]> {
   if (!join.startsWith('srv:')) return join.split(',').map((address) => address.trim());
   const records = await lookup(join.slice('srv:'.length));

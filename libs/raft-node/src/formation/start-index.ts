@@ -3,10 +3,10 @@ import { createHash } from 'node:crypto';
 const mostClusters = 4096;
 
 /**
- * The index that the first log entry of a new cluster follows: far beyond the state that the cluster took over (0 when it
- * began with nothing), at a place that only its id decides. So two clusters practically never use the same index, and
- * every member computes the same one. Each cluster takes a small share of the safe integers that are left, so thousands
- * can follow one another.
+ * Returns the index before a new cluster's first log entry. It is far above the state that the cluster took over (0 for
+ * an empty cluster), at an offset derived only from the cluster ID. Every member therefore computes the same value, and
+ * two clusters practically never use the same index. Each cluster takes a small share of the remaining safe integers,
+ * so thousands can succeed one another.
  */
 export function startIndexOf(clusterId: string, takenOverIndex = 0): number {
   const chance = createHash('sha256').update(clusterId).digest().readUIntBE(0, 6) / 2 ** 48;

@@ -18,12 +18,12 @@ const command = (index: number, term = 7): LogEntry => ({
   data: Buffer.from(`${index}`),
 });
 
-describe('a log that goes on from where a state machine stands', () => {
+describe('writeContinuedLog', () => {
   let directory: string;
   beforeEach(() => (directory = mkdtempSync(join(tmpdir(), 'config-guardian-log-'))));
   afterEach(() => rmSync(directory, { recursive: true }));
 
-  it('begins with the entry after it, in the term that the state had', () => {
+  it("starts after the state's position, in the state's term", () => {
     writeContinuedLog(directory, { identity, configuration: alone, after: { index: 1_000_000_041, term: 6 } });
     const log = WriteAheadLog.open(new RealFileSystem(), directory);
     expect(log.identity).toEqual(identity);
@@ -33,7 +33,7 @@ describe('a log that goes on from where a state machine stands', () => {
     log.close();
   });
 
-  it('holds what is handed to it, however much that is, and its newest term', async () => {
+  it('stores any number of entries and records their highest term', async () => {
     const entries = Array.from({ length: 2_500 }, (_, n) => command(42 + n, n < 2_000 ? 7 : 8));
     writeContinuedLog(directory, { identity, configuration: alone, after: { index: 41, term: 6 }, entries });
     const stopped = await StoppedLog.open(directory);
@@ -45,14 +45,14 @@ describe('a log that goes on from where a state machine stands', () => {
     log.close();
   });
 
-  it('can begin at the very beginning', () => {
+  it('can start at index 0', () => {
     writeContinuedLog(directory, { identity, configuration: alone, after: { index: 0, term: 0 } });
     const log = WriteAheadLog.open(new RealFileSystem(), directory);
     expect([log.firstIndex, log.lastIndex]).toEqual([1, 0]);
     log.close();
   });
 
-  it('has nothing to say after an entry that it does not hold', async () => {
+  it('yields no entries after a position that is not in the log', async () => {
     writeContinuedLog(directory, {
       identity,
       configuration: alone,
@@ -65,7 +65,7 @@ describe('a log that goes on from where a state machine stands', () => {
     stopped.close();
   });
 
-  it('is not read while a node has it open', async () => {
+  it('cannot be read while a node has it open', async () => {
     writeContinuedLog(directory, { identity, configuration: alone, after: { index: 1, term: 1 } });
     const unlock = await new RealFileSystem().lock(directory);
     await expect(StoppedLog.open(directory)).rejects.toThrow(DirectoryInUse);

@@ -6,11 +6,11 @@ import { encodeConfiguration } from '../entry-codec';
 import type { LogEntry, LogIdentity } from '../wal/record';
 import { DEFAULT_LOG_OPTIONS, WriteAheadLog } from '../wal/write-ahead-log';
 
-/** The beginning of a log that continues an existing state instead of starting at index 1. */
+/** The start of a log that continues an existing state instead of starting at index 1. */
 export interface LogContinuation {
   readonly identity: LogIdentity;
   readonly configuration: Configuration;
-  /** The position of the state machine. The log begins with the next entry. */
+  /** The state machine's position. The log starts with the next entry. */
   readonly after: Position;
   /** The entries after that position, in order. */
   readonly entries?: Iterable<LogEntry>;
@@ -18,7 +18,7 @@ export interface LogContinuation {
 
 const entriesInOneSync = 1_000;
 
-/** Writes such a log into an empty directory; durable when it returns. For commands on a node that is stopped. */
+/** Durably writes such a log to an empty directory. Used by offline commands on a stopped node. */
 export function writeContinuedLog(
   directory: string,
   { identity, configuration, after, entries = [] }: LogContinuation,
@@ -49,7 +49,8 @@ export function writeContinuedLog(
 }
 
 /**
- * A command with the time `at` (milliseconds since the epoch), as in a leader's log. No process waits for its result.
+ * Builds a command entry with timestamp `at` (milliseconds since the epoch), as a leader would. No process waits for
+ * its result.
  */
 export function commandEntry(position: Position, at: number, command: Uint8Array): LogEntry {
   const data = withHeader(0, 0, command);

@@ -7,14 +7,14 @@ import type { CommittedEntry } from '../replicated-log';
 import type { LogEntry, LogIdentity } from '../wal/record';
 import { DEFAULT_LOG_OPTIONS, WriteAheadLog } from '../wal/write-ahead-log';
 
-/** Reads the log of a stopped node. No node can start on it meanwhile. */
+/** Reads the log of a stopped node, and prevents the node from starting while it is open. */
 export class StoppedLog {
   private constructor(
     private readonly log: WriteAheadLog,
     private readonly unlock: () => void,
   ) {}
 
-  /** Rejects with DirectoryInUse while a node has it open, and with LogDamaged. */
+  /** Rejects with DirectoryInUse if a node has the log open, or with LogDamaged. */
   static async open(directory: string, fileSystem: FileSystem = new RealFileSystem()): Promise<StoppedLog> {
     const unlock = await fileSystem.lock(directory);
     try {
@@ -37,22 +37,25 @@ export class StoppedLog {
     return this.log.lastIndex;
   }
 
-  /** The index of a snapshot whose installation was not finished. */
+  /** The index of a snapshot whose installation did not finish. */
   get installingIndex(): number | null {
     return this.log.installing?.index ?? null;
   }
 
-  /** JSON of the configuration that the log began with, or that came with its last snapshot; '' without one. */
+  /** The JSON of the log's initial configuration, or of the one from its last snapshot. Empty if there is none. */
   get membership(): string {
     return Buffer.from(this.log.configuration?.data ?? []).toString();
   }
 
-  /** The newest term that this member has seen. */
+  /** The highest term that this member has seen. */
   get term(): number {
     return this.log.hardState.term;
   }
 
-  /** The entries after this position. None if the log has another entry there, because then its history differs. */
+  /**
+   * Yields the entries after this position. Yields none if the log has a different entry there, because its history has
+   * then diverged.
+   */
   *after({ index, term }: Position): Generator<LogEntry> {
     if (this.log.termAt(index) === term) yield* this.log.entries(index + 1, this.lastIndex);
   }
@@ -63,5 +66,5 @@ export class StoppedLog {
   }
 }
 
-/** The entry as a consumer gets it. */
+/** Converts a stored entry to the form that a consumer receives. */
 export const asCommitted = (entry: LogEntry): CommittedEntry => toCommittedEntry(fromLogEntry(entry));

@@ -13,7 +13,7 @@ import type { TransportCounters } from './transport-counters';
 import type { TransportLimits } from './transport-limits';
 import type { PeerIdentity, TransportHandlers } from './transport';
 
-/** A connection that a peer has made: its messages and requests come in, answers go back. */
+/** An inbound connection. It receives the peer's messages and requests, and sends responses. */
 export class AcceptedSession {
   private readonly connection: AuthenticatedConnection;
   private readonly peer: PeerIdentity;
@@ -44,7 +44,7 @@ export class AcceptedSession {
     });
   }
 
-  /** Closes when the running requests are answered. The peer then connects again. */
+  /** Closes the connection once the requests in flight have been answered. The peer then reconnects. */
   retire(): void {
     this.retired = true;
     if (this.answering === 0) this.connection.end('replaced');
@@ -61,20 +61,21 @@ export class AcceptedSession {
   private onFrame(type: number, payload: Buffer): void {
     switch (type) {
       case FRAME.message:
-        if (!this.takesMessages) throw new Refusal('cluster', 'a message on a connection that is not for messages');
+        if (!this.takesMessages)
+          throw new Refusal('cluster', 'received a message on a connection that does not carry messages');
         return this.handlers.onMessage(decodeMessage(payload, this.from, this.to), this.peer);
       case FRAME.request:
         return this.answer(readRequest(payload));
       case FRAME.ping:
         return this.connection.push(controlFrame(FRAME.pong));
       default:
-        throw new Refusal('protocol', `a frame of type ${type} in a request's direction`);
+        throw new Refusal('protocol', `unexpected frame type ${type} on an inbound connection`);
     }
   }
 
   private answer({ id, method, body }: ReturnType<typeof readRequest>): void {
     if (this.answering >= this.limits.requestsInFlight) {
-      this.connection.push(failureFrame(id, 'overloaded', 'too many requests wait for an answer'));
+      this.connection.push(failureFrame(id, 'overloaded', 'too many requests in flight'));
       return;
     }
     this.answering += 1;
@@ -89,7 +90,7 @@ export class AcceptedSession {
     try {
       const frame = answerFrame(id, await this.handlers.onRequest(method, body, this.peer));
       if (frame.bound <= this.limits.frameBytes) return frame;
-      return failureFrame(id, 'too-large', `the answer would have ${frame.bound} bytes`);
+      return failureFrame(id, 'too-large', `the response of ${frame.bound} bytes is too large`);
     } catch (error) {
       return failureFrame(id, codeOf(error), error instanceof Error ? error.message : String(error));
     }

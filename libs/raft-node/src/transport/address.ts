@@ -3,7 +3,7 @@ export interface Address {
   readonly port: number;
 }
 
-/** `host:port`; an IPv6 address stands in brackets, `[::1]:7400`. */
+/** Parses `host:port`. An IPv6 address must be in brackets, as in `[::1]:7400`. */
 export function parseAddress(text: string): Address {
   const match = /^(?:\[([0-9a-fA-F:.%\w]+)\]|([^:[\]\s]+)):(\d{1,5})$/.exec(text);
   const host = match?.[1] ?? match?.[2];

@@ -8,18 +8,21 @@ import { SendQueue } from './send-queue';
 import type { TransportCounters } from './transport-counters';
 import type { TransportLimits } from './transport-limits';
 
-/** Bytes of a record besides the payload of its largest frame: the tag and the frame's header, rounded up. */
+/** A record's overhead on top of its largest frame's payload: the tag and the frame header, rounded up. */
 const RECORD_OVERHEAD = 64;
 
 export interface AuthenticatedConnectionEvents {
   /** `payload` is a view into the received data, not a copy. */
   onFrame(type: number, payload: Buffer): void;
-  /** Called every `pingMs` as long as the connection is open. */
+  /** Called every `pingMs` while the connection is open. */
   onTick(): void;
   onClose(reason: string): void;
 }
 
-/** A connection after its handshake. Both sides send frames in order, in records with an authentication tag. */
+/**
+ * A connection that has completed its handshake. Both sides send frames in order, in records that carry an
+ * authentication tag.
+ */
 export class AuthenticatedConnection {
   private readonly queue = new SendQueue();
   private readonly signer: RecordSigner;
@@ -52,13 +55,16 @@ export class AuthenticatedConnection {
     this.timer = setInterval(() => this.tick(), limits.pingMs);
   }
 
-  /** Whether the frame fits into the limits of the queue, which `push` does not check. */
+  /** Returns true if the frame fits within the queue's limits. `push` does not check them. */
   hasRoomFor(frame: OutgoingFrame): boolean {
     const { queueBytes, queueFrames } = this.limits;
     return !this.closing && this.queue.length < queueFrames && this.queue.bytes + frame.bound <= queueBytes;
   }
 
-  /** Sends the frame at the end of this turn, together with the others of the turn. They wait if the socket is full. */
+  /**
+   * Queues the frame to be sent at the end of this turn, together with the turn's other frames. They stay queued while
+   * the socket is full.
+   */
   push(frame: OutgoingFrame): void {
     if (this.closing) return;
     this.queue.push(frame);
@@ -67,7 +73,7 @@ export class AuthenticatedConnection {
     queueMicrotask(() => this.flush());
   }
 
-  /** Sends the waiting frames, then closes. */
+  /** Sends the queued frames, then closes. */
   end(reason: string): void {
     if (this.closing) return;
     while (this.sendRecord());
@@ -91,7 +97,7 @@ export class AuthenticatedConnection {
     this.holdBack();
   }
 
-  /** Returns false if no frame is waiting. */
+  /** Returns false if no frame is queued. */
   private sendRecord(): boolean {
     const taken = this.queue.nextRecord();
     if (taken === null) return false;
@@ -101,7 +107,7 @@ export class AuthenticatedConnection {
     return true;
   }
 
-  /** Reads no more requests from a peer as long as it does not read its answers. */
+  /** Applies backpressure: stops reading requests from a peer that is not reading its responses. */
   private holdBack(): void {
     const full = this.queue.bytes > this.limits.queueBytes;
     if (full === this.paused) return;
@@ -117,7 +123,7 @@ export class AuthenticatedConnection {
   }
 
   private onFrame(type: number, payload: Buffer): void {
-    if (type !== FRAME.record) throw new Refusal('protocol', `a frame of type ${type} outside of a record`);
+    if (type !== FRAME.record) throw new Refusal('protocol', `unexpected frame type ${type} outside a record`);
     readFrames(this.verifier.verify(payload), (inner, body) => {
       if (this.closing) return;
       this.counters.framesReceived += 1;
@@ -125,13 +131,13 @@ export class AuthenticatedConnection {
     });
   }
 
-  /** Counts ticks, not time: a process that was paused must not blame its peers. */
+  /** Counts ticks rather than time, so that a process that was paused does not blame its peers. */
   private tick(): void {
     this.silentTicks += 1;
     const silence = this.silentTicks * this.limits.pingMs;
     if (silence <= this.limits.silenceMs) return this.events.onTick();
-    if (this.closing) this.socket.destroy('it did not take what was left to send');
-    else this.refuse(new Refusal('silent', `nothing moved for ${silence} ms`));
+    if (this.closing) this.socket.destroy('the peer did not read the remaining data');
+    else this.refuse(new Refusal('silent', `no traffic for ${silence} ms`));
   }
 
   private onClose(): void {

@@ -1,6 +1,9 @@
 import { X509Certificate } from 'node:crypto';
 
-/** Why the first certificate of a PEM text is not valid at this moment, with the date; undefined when it is. */
+/**
+ * Returns the reason, with the date, why the first certificate in a PEM string is not currently valid. Returns
+ * undefined if it is.
+ */
 export function untimelyCertificate(pem: string | Buffer): string | undefined {
   const { validFrom, validTo } = new X509Certificate(pem);
   if (Date.parse(validTo) <= Date.now()) return `expired on ${new Date(validTo).toISOString()}`;

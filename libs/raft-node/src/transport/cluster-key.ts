@@ -2,10 +2,12 @@ import { createHash, createHmac, createSecretKey, hkdfSync, timingSafeEqual } fr
 import type { KeyObject } from 'node:crypto';
 import { Refusal } from './refusal';
 
-/** The sender's side. Each proof and session key is bound to it, so that nothing can be sent back to its sender. */
+/**
+ * The sender's side of the connection. Each proof and session key is bound to it, which prevents reflection attacks.
+ */
 export type Role = 'dialler' | 'acceptor';
 
-/** Proves that this node knows a cluster secret, and derives the keys of a session from it. */
+/** Proves that this node knows a cluster secret, and derives session keys from it. */
 export class ClusterKey {
   private readonly proving: KeyObject;
   private readonly deriving: KeyObject;
@@ -25,20 +27,20 @@ export class ClusterKey {
     return proof.length === expected.length && timingSafeEqual(proof, expected);
   }
 
-  /** The key that authenticates what `role` sends in this session. */
+  /** Returns the key that authenticates the data that `role` sends in this session. */
   sessionKey(role: Role, transcript: Buffer): KeyObject {
     return derive(this.deriving, transcript, role);
   }
 }
 
-/** Always tries all keys, so that the time it takes does not reveal which one fits. */
+/** Always tries every key, so that timing does not reveal which one matches. */
 export function provenKey(keys: readonly ClusterKey[], role: Role, transcript: Buffer, proof: Buffer): ClusterKey {
   const [proven] = keys.filter((key) => key.proves(role, transcript, proof));
-  if (proven === undefined) throw new Refusal('secret', 'it does not know the cluster secret of this node');
+  if (proven === undefined) throw new Refusal('secret', "the peer does not know this node's cluster secret");
   return proven;
 }
 
-/** Hashes the lengths too: otherwise, different pairs of hellos could consist of the same bytes. */
+/** Hashes the lengths too, because otherwise different pairs of hellos could concatenate to the same bytes. */
 export function transcriptOf(dialler: Buffer, acceptor: Buffer): Buffer {
   const lengths = Buffer.alloc(8);
   lengths.writeUInt32LE(dialler.length, 0);

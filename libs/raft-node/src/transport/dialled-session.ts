@@ -13,7 +13,7 @@ import type { TransportLimits } from './transport-limits';
 import type { PeerIdentity } from './transport';
 import { PeerError } from './transport';
 
-/** A connection that this node has made: its messages and requests go out, answers come back. */
+/** An outbound connection. It sends this node's messages and requests, and receives responses. */
 export class DialledSession {
   readonly peer: PeerIdentity;
   onClose: (reason: string) => void = () => undefined;
@@ -44,7 +44,10 @@ export class DialledSession {
     });
   }
 
-  /** Returns false if the message was dropped: no room, or not between the two members of the handshake. */
+  /**
+   * Returns false if the message was dropped, because the queue is full or its sender and recipient do not match the
+   * handshake.
+   */
   send(message: Message): boolean {
     if (!this.sameCluster || message.from !== this.from || message.to !== this.to) return false;
     const frame = messageFrame(message);
@@ -56,22 +59,22 @@ export class DialledSession {
   request(method: string, body: Uint8Array, timeoutMs: number): Promise<Uint8Array> {
     const sample = requestFrame(0, method, body);
     if (sample.bound > this.limits.frameBytes) {
-      return rejectRequest('too-large', `a request of ${body.byteLength} bytes`);
+      return rejectRequest('too-large', `the request of ${body.byteLength} bytes is too large`);
     }
     if (this.pending.size >= this.limits.requestsInFlight || !this.connection.hasRoomFor(sample)) {
-      return rejectRequest('unreachable', 'too many requests wait for an answer');
+      return rejectRequest('unreachable', 'too many requests in flight');
     }
     this.idleTicks = 0;
-    const { frame, answer } = this.pending.add(
+    const { frame, response } = this.pending.add(
       (id) => requestFrame(id, method, body),
       timeoutMs,
       () => this.endWhenRetired(),
     );
     this.connection.push(frame);
-    return answer;
+    return response;
   }
 
-  /** Closes when all requests are answered. The caller sends no new ones. */
+  /** Closes the connection once all requests have been answered. The caller must not send new ones. */
   retire(): void {
     this.retired = true;
     this.endWhenRetired();
@@ -93,7 +96,7 @@ export class DialledSession {
       const { id, code, message } = readFailure(payload);
       this.pending.onFailure(id, new PeerError(code, message));
     } else if (type !== FRAME.pong) {
-      throw new Refusal('protocol', `a frame of type ${type} in an answer's direction`);
+      throw new Refusal('protocol', `unexpected frame type ${type} on an outbound connection`);
     }
   }
 

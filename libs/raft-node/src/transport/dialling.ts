@@ -17,7 +17,7 @@ import type { TransportLimits } from './transport-limits';
 import type { PeerErrorCode } from './transport';
 import { PeerError } from './transport';
 
-/** What this node needs for each connection that it opens. */
+/** The dependencies shared by all outbound connections. */
 export interface DiallingContext {
   readonly party: () => Party;
   readonly limits: TransportLimits;
@@ -30,13 +30,13 @@ export interface DiallingContext {
 export interface Target {
   readonly address: string;
   readonly lane: ConnectionLane;
-  /** The node that must answer at this address; null if any may. */
+  /** The ID of the node expected at this address, or null to accept any. */
   readonly expected: string | null;
 }
 
-/** One attempt to connect, handshake included. */
+/** One attempt to connect, including the handshake. */
 export class Dialling {
-  /** Rejects with a PeerError: `unreachable` if there was no connection, `refused` if the handshake failed. */
+  /** Rejects with a PeerError: `unreachable` if no connection was established, or `refused` if the handshake failed. */
   readonly session: Promise<DialledSession>;
   private readonly socket: Socket;
   private readonly deadline: NodeJS.Timeout;
@@ -65,7 +65,7 @@ export class Dialling {
     this.socket.on('close', () => this.onClose());
   }
 
-  /** Also closes the session at once, if there is one already. */
+  /** Also destroys the session, if it has already been established. */
   abort(): void {
     this.failure = 'closed by this node';
     this.frames?.destroy(this.failure);
@@ -116,7 +116,7 @@ function addressOf({ address }: Target): Address {
 function duringHandshake(reason: string, tls: TransportTls | undefined): string {
   const untimely = tls && untimelyCertificate(tls.cert);
   const cause = untimely
-    ? `the certificate of this node ${untimely}`
-    : 'it may know another cluster secret, or ask for a certificate';
+    ? `this node's certificate ${untimely}`
+    : 'the peer may have a different cluster secret, or require a certificate';
   return `${reason}, during the handshake: ${cause}`;
 }

@@ -7,17 +7,17 @@ import { HANDSHAKE_FRAME_BYTES } from './transport-limits';
 
 export interface FrameSocketEvents {
   onFrame: OnFrame;
-  /** Something arrived, perhaps only a part of a frame. */
+  /** Called when any bytes arrive, even part of a frame. */
   onBytes(): void;
   onDrain(): void;
   /** Called once, as the last event. */
   onClose(): void;
 }
 
-/** A socket, plain or TLS, as a stream of frames. A violation of the protocol closes it and is counted. */
+/** Wraps a plain or TLS socket as a stream of frames. A protocol violation closes the socket and is counted. */
 export class FrameSocket {
-  /** Why it was closed, as far as this side knows. */
-  reason = 'the other side closed the connection';
+  /** Why the socket was closed, as far as this side knows. */
+  reason = 'the peer closed the connection';
   refusal: Refusal | null = null;
   private readonly reader = new FrameReader(HANDSHAKE_FRAME_BYTES);
   private events: FrameSocketEvents;
@@ -26,7 +26,7 @@ export class FrameSocket {
   constructor(
     private readonly socket: Socket,
     private readonly counters: TransportCounters,
-    /** Names the peer in log messages: by its address, after the handshake also by its node id. */
+    /** The peer's name in log messages: its address, plus its node ID after the handshake. */
     public peerName: string,
     events: FrameSocketEvents,
   ) {
@@ -37,13 +37,13 @@ export class FrameSocket {
     socket.on('close', () => this.onClose());
   }
 
-  /** Replaces the events and the limit from the next frame on. */
+  /** Switches to new event handlers and a new size limit, starting with the next frame. */
   handOver(events: FrameSocketEvents, limit: number): void {
     this.events = events;
     this.reader.limit = limit;
   }
 
-  /** Returns false if nothing should be written until `onDrain`. */
+  /** Returns false if the caller should wait for `onDrain` before writing more. */
   write(bytes: Buffer): boolean {
     if (!this.open) return false;
     this.counters.bytesSent += bytes.length;
@@ -62,15 +62,16 @@ export class FrameSocket {
     if (this.noteRefusal(refusal)) this.destroy(refusal.message);
   }
 
-  /** Like `refuse`, but first sends what was written, from which the other side can find the reason itself. */
+  /** Like `reject`, but first flushes what was written, so that the peer can work out the reason itself. */
   refuseAfterAnswer(refusal: Refusal): void {
     if (this.noteRefusal(refusal)) this.end(refusal.message);
   }
 
-  /** Closes when everything that was written has been sent. */
+  /** Closes the socket once everything written has been sent. */
   end(reason: string): void {
     this.stop(reason);
-    // Reads until the other side ends too: closing with unread data sends a reset, which can discard what was written.
+    // Keep reading until the peer closes too. Closing with unread data sends a reset, which can discard what was
+    // written.
     this.socket.resume();
     this.socket.end();
   }

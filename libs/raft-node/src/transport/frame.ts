@@ -1,9 +1,9 @@
 import { Refusal } from './refusal';
 
-/** Each frame begins with the length of its payload (u32, little-endian) and its type (u8). */
+/** Each frame starts with its payload length (u32, little-endian) and its type (u8). */
 export const FRAME_HEADER = 5;
 
-/** The first three are sent as they are. All others travel inside a record. */
+/** The first three types are sent directly. All others are sent inside a record. */
 export const FRAME = {
   hello: 1,
   proof: 2,
@@ -30,14 +30,14 @@ export function frame(type: number, payload: Uint8Array): Buffer {
   return out;
 }
 
-/** Reads frames from a stream of chunks. A frame within one chunk is passed on as a view, without a copy. */
+/** Reads frames from a stream of chunks. A frame that lies within one chunk is delivered as a view, without copying. */
 export class FrameReader {
   private chunks: Buffer[] = [];
   private held = 0;
   private needed = FRAME_HEADER;
   private stopped = false;
 
-  /** A payload longer than `limit` is refused as soon as its header has arrived. */
+  /** A payload longer than `limit` is rejected as soon as its header arrives. */
   constructor(public limit: number) {}
 
   push(chunk: Buffer, onFrame: OnFrame): void {
@@ -48,7 +48,7 @@ export class FrameReader {
     this.keep(data.subarray(this.readFrames(data, onFrame)));
   }
 
-  /** Passes on no more frames, not even those that have already arrived. */
+  /** Stops delivering frames, including those that have already arrived. */
   stop(): void {
     this.stopped = true;
   }
@@ -59,7 +59,7 @@ export class FrameReader {
     while (!this.stopped && data.length - at >= FRAME_HEADER) {
       const length = data.readUInt32LE(at);
       if (length > this.limit) {
-        throw new Refusal('frame-too-large', `a frame of ${length} bytes, where ${this.limit} are allowed`);
+        throw new Refusal('frame-too-large', `a frame of ${length} bytes exceeds the limit of ${this.limit}`);
       }
       const start = at + FRAME_HEADER;
       if (start + length > data.length) {
@@ -78,7 +78,7 @@ export class FrameReader {
   }
 }
 
-/** Reads the frames of a complete record. Nothing may be left over. */
+/** Reads all frames of a complete record. No bytes may be left over. */
 export function readFrames(record: Buffer, onFrame: OnFrame): void {
   let at = 0;
   while (at < record.length) {

@@ -18,7 +18,7 @@ function party(nodeId: string, { secrets = ['s'], clusterId = 'c', versions = [1
 
 const give = (to: Handshake, bytes: Buffer) => to.receive(bytes[FRAME_HEADER - 1]!, bytes.subarray(FRAME_HEADER));
 
-/** Returns the four frames of a handshake and its result. Throws the refusal of either side. */
+/** Runs a handshake and returns its four frames and its result. Throws if either side rejects it. */
 function shake(dialler: DiallerHandshake, acceptor: AcceptorHandshake) {
   const hello = dialler.begin();
   const answer = give(acceptor, hello);
@@ -36,8 +36,8 @@ const dialler = (of: Party = party('node-1'), expected: string | null = 'node-2'
 const acceptor = (of: Party = party('node-2')) => new AcceptorHandshake(of);
 const keys = ({ sendKey, receiveKey }: Agreement) => [sendKey, receiveKey].map((key) => key.export().toString('hex'));
 
-describe('the handshake', () => {
-  it('ends with the same keys on both sides, crosswise, and other ones each time', () => {
+describe('handshake', () => {
+  it('derives matching send and receive keys on both sides, and new keys for each session', () => {
     const first = shake(dialler(), acceptor());
     const second = shake(dialler(), acceptor());
     expect(keys(first.dialled)).toEqual(keys(first.accepted).reverse());
@@ -53,14 +53,14 @@ describe('the handshake', () => {
   it.each([
     ['another secret', [dialler(), acceptor(party('node-2', { secrets: ['t'] }))], 'secret'],
     ['another cluster', [dialler(), acceptor(party('node-2', { clusterId: 'd' }))], 'cluster'],
-    ['another node than expected', [dialler(party('node-1'), 'node-3'), acceptor()], 'identity'],
-    ['a node with its own name', [dialler(party('node-2'), null), acceptor()], 'identity'],
+    ['an unexpected node ID', [dialler(party('node-1'), 'node-3'), acceptor()], 'identity'],
+    ["a peer with this node's own ID", [dialler(party('node-2'), null), acceptor()], 'identity'],
     ['only newer versions', [dialler(), acceptor(party('node-2', { versions: [2, 3] }))], 'protocol'],
-  ] as const)('refuses %s', (_, [one, other], reason) => {
+  ] as const)('rejects %s', (_, [one, other], reason) => {
     expect(() => shake(one, other)).toThrow(expect.objectContaining({ reason }));
   });
 
-  it('takes the newest version that both speak', () => {
+  it('negotiates the highest version that both sides support', () => {
     const { dialled } = shake(
       dialler(party('node-1', { versions: [1, 4] })),
       acceptor(party('node-2', { versions: [2, 3] })),
@@ -68,12 +68,12 @@ describe('the handshake', () => {
     expect(dialled.version).toBe(3);
   });
 
-  it('knows a cluster only when both belong to it', () => {
+  it('reports the same cluster only if both sides belong to it', () => {
     const { dialled } = shake(dialler(party('node-1', { clusterId: null })), acceptor());
     expect(dialled.sameCluster).toBe(false);
   });
 
-  it('lets secrets be rotated, one node after the other', () => {
+  it('allows secrets to be rotated one node at a time', () => {
     const [before, between, after] = [['old'], ['old', 'new'], ['new', 'old']].map((secrets) => [
       party('node-1', { secrets }),
       party('node-2', { secrets }),
@@ -86,10 +86,10 @@ describe('the handshake', () => {
     ];
     for (const [one, other] of pairs)
       expect(shake(dialler(one![0]), acceptor(other![1])).dialled.sameCluster).toBe(true);
-    expect(() => shake(dialler(after[0]), acceptor(before[1]))).toThrow('does not know the cluster secret');
+    expect(() => shake(dialler(after[0]), acceptor(before[1]))).toThrow("does not know this node's cluster secret");
   });
 
-  it('takes no proof of another session, whatever else of it is played again', () => {
+  it('rejects a proof replayed from another session', () => {
     const { frames } = shake(dialler(), acceptor());
     const [hello, answer, proof, last] = frames as [Buffer, Buffer, Buffer, Buffer];
     const victim = acceptor();
@@ -100,14 +100,14 @@ describe('the handshake', () => {
     expect(() => give(caller, last)).toThrow(expect.objectContaining({ reason: 'secret' }));
   });
 
-  it('takes nothing back that it has sent itself', () => {
+  it('rejects its own frames reflected back to it', () => {
     const caller = dialler(party('node-1'), null);
     const { send } = give(caller, caller.begin());
     expect(() => give(caller, send!)).toThrow(expect.objectContaining({ reason: 'secret' }));
   });
 
-  it('does not prove itself to itself by way of somebody in the middle', () => {
-    // Sends the proof that the node makes as a dialler back to the same node as an acceptor.
+  it('does not authenticate itself through a man in the middle', () => {
+    // Relay the proof that the node creates as a dialler back to the same node as an acceptor.
     const node = party('node-1');
     expect(() => shake(dialler(node, 'node-2'), acceptor(node))).toThrow(
       expect.objectContaining({ reason: 'identity' }),
@@ -121,18 +121,18 @@ describe('the handshake', () => {
   });
 
   it.each([
-    ['no JSON', 'hello'],
-    ['no object', 'null'],
+    ['invalid JSON', 'hello'],
+    ['a non-object body', 'null'],
     ['another protocol', '{"protocol":"http"}'],
     ['no version', '{"protocol":"config-guardian-raft"}'],
     ['a short nonce', '{"protocol":"config-guardian-raft","versions":[1,1],"nonce":"AAAA"}'],
-  ])('refuses a hello that is %s', (_, text) => {
+  ])('rejects a hello with %s', (_, text) => {
     expect(() => acceptor().receive(FRAME.hello, Buffer.from(text))).toThrow(
-      expect.objectContaining({ name: 'Refusal' }),
+      expect.objectContaining({ name: 'ConnectionRejection' }),
     );
   });
 
-  it('lets no line break into a log, and no # into a member', () => {
+  it('rejects node IDs that could inject a log line or forge a member ID', () => {
     for (const nodeId of ['node-1\nwarn', 'node-1#x', '', 'n'.repeat(600)]) {
       const odd = { ...party('node-1'), identity: anIdentity(nodeId) };
       expect(() => give(acceptor(), dialler(odd).begin())).toThrow(expect.objectContaining({ reason: 'malformed' }));
@@ -140,7 +140,7 @@ describe('the handshake', () => {
   });
 });
 
-describe('the tag of a record', () => {
+describe('record authentication', () => {
   const { dialled, accepted } = shake(dialler(), acceptor());
   const signed = (signer: RecordSigner, text: string): Buffer => {
     const record = Buffer.concat([Buffer.alloc(RECORD_HEADER), Buffer.from(text)]);
@@ -148,7 +148,7 @@ describe('the tag of a record', () => {
     return record.subarray(FRAME_HEADER);
   };
 
-  it('opens in order, and only once', () => {
+  it('verifies records in order, and each only once', () => {
     const [signer, verifier] = [new RecordSigner(dialled.sendKey), new RecordVerifier(accepted.receiveKey)];
     const [first, second] = [signed(signer, 'first'), signed(signer, 'second')];
     expect(String(verifier.verify(first))).toBe('first');
@@ -157,9 +157,9 @@ describe('the tag of a record', () => {
   });
 
   it.each([
-    ['changed', (record: Buffer) => (record[record.length - 1]! ^= 1)],
-    ['of another tag', (record: Buffer) => (record[0]! ^= 1)],
-  ])('does not open what was %s', (_, change) => {
+    ['a modified payload', (record: Buffer) => (record[record.length - 1]! ^= 1)],
+    ['a modified tag', (record: Buffer) => (record[0]! ^= 1)],
+  ])('rejects a record with %s', (_, change) => {
     const record = signed(new RecordSigner(dialled.sendKey), 'text');
     change(record);
     expect(() => new RecordVerifier(accepted.receiveKey).verify(record)).toThrow(
@@ -167,7 +167,7 @@ describe('the tag of a record', () => {
     );
   });
 
-  it('does not open what was left out before, sent back, or cut', () => {
+  it('rejects a record that is out of sequence, reflected or truncated', () => {
     const signer = new RecordSigner(dialled.sendKey);
     const records = [signed(signer, 'first'), signed(signer, 'second')];
     expect(() => new RecordVerifier(accepted.receiveKey).verify(records[1]!)).toThrow('tag');

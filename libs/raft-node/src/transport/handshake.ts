@@ -10,31 +10,31 @@ import { agreeOnVersion, decodeHello, encodeHello, inSameCluster } from './hello
 import { Refusal } from './refusal';
 import type { PeerIdentity } from './transport';
 
-/** What one side needs for a handshake. */
+/** One side's inputs to a handshake. */
 export interface Party {
   readonly identity: PeerIdentity;
-  /** The first key is used for outgoing connections. Incoming ones may use any. */
+  /** Outbound connections use the first key. Inbound connections may use any of them. */
   readonly keys: readonly ClusterKey[];
   readonly versions: ProtocolRange;
-  /** Members that were removed. They may only make a single request. */
+  /** Removed members. They may open only single-request connections. */
   readonly removedPeers?: ReadonlySet<MemberId>;
 }
 
-/** What both sides know after the handshake. */
+/** The result of a successful handshake. */
 export interface Agreement {
   readonly own: PeerIdentity;
   readonly peer: PeerIdentity;
   readonly lane: ConnectionLane;
   readonly version: number;
-  /** False if one side has no cluster yet: then the connection carries requests but no messages. */
+  /** False if either side has no cluster yet. The connection then carries requests but no Raft messages. */
   readonly sameCluster: boolean;
   readonly sendKey: KeyObject;
   readonly receiveKey: KeyObject;
 }
 
 /**
- * The reaction to a frame. `agreement` ends the handshake. With `refusal`, the connection closes after `send` was sent.
- * If `receive` throws a refusal instead, nothing is sent.
+ * The reaction to a received frame. `agreement` completes the handshake. With `rejection`, the connection is closed
+ * after `send` has been sent. If `receive` throws instead, nothing is sent.
  */
 export interface Step {
   readonly send?: Buffer;
@@ -43,7 +43,7 @@ export interface Step {
 }
 
 export interface Handshake {
-  /** The frame with which this side begins; null if it waits for the other one. */
+  /** Returns this side's first frame, or null if it waits for the peer. */
   begin(): Buffer | null;
   receive(type: number, payload: Buffer): Step;
 }
@@ -54,15 +54,15 @@ interface Heard {
 }
 
 /**
- * Each side sends a hello, then a proof that it knows the secret. A proof is an HMAC over the role and both hellos with
- * their random bytes, so it is worthless in another connection and in the other direction. The dialler proves first, so
- * that whoever connects without the secret gets nothing that was made with it.
+ * Each side sends a hello and then a proof that it knows the secret. A proof is an HMAC over the role and both hellos,
+ * including their nonces, so it cannot be replayed on another connection or in the other direction. The dialler proves
+ * first, so a client without the secret never receives anything derived from it.
  */
 export class DiallerHandshake implements Handshake {
   private readonly hello: Buffer;
   private heard: Heard | null = null;
 
-  /** `expected` is the node that must be at the other end; null when it is not known yet. */
+  /** `expected` is the ID of the node that must be at the other end, or null if it is not known yet. */
   constructor(
     private readonly party: Party,
     private readonly lane: ConnectionLane,
@@ -80,7 +80,7 @@ export class DiallerHandshake implements Handshake {
     if (this.heard === null) {
       expectFrame(type, FRAME.hello);
       this.heard = { hello: decodeHello(payload), transcript: transcriptOf(this.hello, payload) };
-      // This comes first, so that a peer without a common version gets no proof.
+      // Check the version first, so that a peer without a common version gets no proof.
       agreeOnVersion(this.party.versions, this.heard.hello.versions);
       return { send: frame(FRAME.proof, key.proof('dialler', this.heard.transcript)) };
     }
@@ -88,7 +88,7 @@ export class DiallerHandshake implements Handshake {
     const { hello, transcript } = this.heard;
     provenKey([key], 'acceptor', transcript, payload);
     if (this.expected !== null && hello.identity.nodeId !== this.expected) {
-      throw new Refusal('identity', `it is ${hello.identity.nodeId}, not ${this.expected}`);
+      throw new Refusal('identity', `the peer is ${hello.identity.nodeId}, not ${this.expected}`);
     }
     return {
       agreement: {
@@ -110,7 +110,9 @@ export class AcceptorHandshake implements Handshake {
     return null;
   }
 
-  /** Answers even if it refuses the dialler afterwards, so that the dialler can find the reason too and log it. */
+  /**
+   * Replies even when it is about to reject the dialler, so that the dialler can work out the reason and log it too.
+   */
   receive(type: number, payload: Buffer): Step {
     if (this.heard === null) {
       expectFrame(type, FRAME.hello);
@@ -154,7 +156,7 @@ function terms(
   hello: Hello,
 ): Pick<Agreement, 'own' | 'peer' | 'version' | 'sameCluster'> {
   if (hello.lane !== 'once' && hello.identity.nodeId === identity.nodeId) {
-    throw new Refusal('identity', `it says that it is ${identity.nodeId}, as this node is`);
+    throw new Refusal('identity', `the peer claims this node's own ID, ${identity.nodeId}`);
   }
   const { nodeId, incarnation } = hello.identity;
   if (hello.lane !== 'once' && removedPeers?.has(memberId(nodeId, incarnation))) {
@@ -169,5 +171,5 @@ function terms(
 }
 
 function expectFrame(type: number, expected: number): void {
-  if (type !== expected) throw new Refusal('protocol', `a frame of type ${type}, where ${expected} must come`);
+  if (type !== expected) throw new Refusal('protocol', `received frame type ${type}, expected ${expected}`);
 }

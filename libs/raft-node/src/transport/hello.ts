@@ -1,18 +1,18 @@
 import { Refusal } from './refusal';
 import type { PeerIdentity } from './transport';
 
-/** The versions of the protocol that a build speaks, both ends included. */
+/** The inclusive range of protocol versions that a build supports. */
 export type ProtocolRange = readonly [lowest: number, highest: number];
 export const PROTOCOL: ProtocolRange = [1, 1];
 
-/** What a connection is for: `once` carries a single request to an address whose node is not known yet. */
+/** A connection's purpose. `once` carries a single request to an address whose node is not known yet. */
 export type ConnectionLane = 'messages' | 'bulk' | 'once';
 
-/** The first frame in either direction. The proofs cover both hellos, so neither can be altered unnoticed. */
+/** The first frame in each direction. The proofs cover both hellos, so neither can be altered undetected. */
 export interface Hello {
   readonly versions: ProtocolRange;
   readonly lane: ConnectionLane;
-  /** 32 random bytes, never used before. */
+  /** 32 fresh random bytes. */
   readonly nonce: Buffer;
   readonly identity: PeerIdentity;
 }
@@ -21,14 +21,14 @@ const NONCE_BYTES = 32;
 const MAGIC = 'config-guardian-raft';
 const LANES: readonly unknown[] = ['messages', 'bulk', 'once'] satisfies ConnectionLane[];
 
-/** JSON, so that later versions can add members, which earlier ones ignore. */
+/** Uses JSON, so that later versions can add fields that earlier versions ignore. */
 export function encodeHello({ versions, lane, nonce, identity }: Hello): Buffer {
   return Buffer.from(JSON.stringify({ protocol: MAGIC, versions, lane, nonce: nonce.toString('base64'), identity }));
 }
 
 export function decodeHello(payload: Buffer): Hello {
-  const hello = record(parse(payload), 'the hello');
-  if (hello.protocol !== MAGIC) throw new Refusal('protocol', 'the other side does not speak this protocol');
+  const hello = record(parse(payload), 'hello');
+  if (hello.protocol !== MAGIC) throw new Refusal('protocol', 'the peer does not speak this protocol');
   const [lowest, highest] = Array.isArray(hello.versions) ? (hello.versions as unknown[]) : [];
   const versions = [count(lowest, 'version'), count(highest, 'version')] as const;
   const nonce = Buffer.from(text(hello.nonce, 'nonce'), 'base64');
@@ -38,32 +38,33 @@ export function decodeHello(payload: Buffer): Hello {
     versions,
     nonce,
     lane: hello.lane as ConnectionLane,
-    identity: identity(record(hello.identity, 'identity')),
+    identity: parseIdentity(record(hello.identity, 'identity')),
   };
 }
 
-/** The newest version that both speak. */
+/** Returns the highest version that both sides support. */
 export function agreeOnVersion(own: ProtocolRange, peer: ProtocolRange): number {
   const version = Math.min(own[1], peer[1]);
   if (version >= own[0] && version >= peer[0]) return version;
   throw new Refusal(
     'protocol',
-    `this node speaks versions ${own[0]} to ${own[1]} of the peer protocol, the other one ${peer[0]} to ${peer[1]}: ` +
-      'upgrade the older one',
+    `this node supports peer protocol versions ${own[0]} to ${own[1]}, but the peer supports ${peer[0]} to ` +
+      `${peer[1]}: upgrade the older node`,
   );
 }
 
-/** Refuses a peer of another cluster; true if both belong to the same one. */
+/** Returns true if both sides belong to the same cluster. Throws if the peer belongs to a different one. */
 export function inSameCluster(own: string | null, peer: PeerIdentity): boolean {
   const { clusterId } = peer;
   if (own === null || clusterId === null) return false;
-  if (own !== clusterId) throw new Refusal('cluster', `it belongs to cluster ${clusterId}, this node to ${own}`, peer);
+  if (own !== clusterId)
+    throw new Refusal('cluster', `the peer belongs to cluster ${clusterId}, but this node belongs to ${own}`, peer);
   return true;
 }
 
-function identity(fields: Readonly<Record<string, unknown>>): PeerIdentity {
+function parseIdentity(fields: Readonly<Record<string, unknown>>): PeerIdentity {
   return {
-    nodeId: nodeId(fields.nodeId),
+    nodeId: parseNodeId(fields.nodeId),
     incarnation: text(fields.incarnation, 'incarnation'),
     clusterId: fields.clusterId === null ? null : text(fields.clusterId, 'clusterId'),
     raftAddress: text(fields.raftAddress, 'raftAddress'),
@@ -73,8 +74,8 @@ function identity(fields: Readonly<Record<string, unknown>>): PeerIdentity {
   };
 }
 
-/** A member is written `node#incarnation`, so a `#` in a node id could make it look like a member of another node. */
-function nodeId(value: unknown): string {
+/** A member ID is `node#incarnation`, so a `#` in a node ID could be used to impersonate another node. */
+function parseNodeId(value: unknown): string {
   const name = text(value, 'nodeId');
   if (name === '' || name.includes('#')) throw malformed('nodeId');
   return name;
@@ -84,7 +85,7 @@ function parse(payload: Buffer): unknown {
   try {
     return JSON.parse(payload.toString('utf8'));
   } catch {
-    throw new Refusal('malformed', 'the hello is no JSON');
+    throw new Refusal('malformed', 'the hello is not valid JSON');
   }
 }
 
@@ -93,7 +94,7 @@ function record(value: unknown, name: string): Readonly<Record<string, unknown>>
   return value as Readonly<Record<string, unknown>>;
 }
 
-/** These texts are logged, so they must be short and free of control characters. */
+/** These strings are logged, so they must be short and free of control characters. */
 function text(value: unknown, name: string): string {
   if (typeof value !== 'string' || value.length > 512 || /[\p{Cc}\p{Zl}\p{Zp}]/u.test(value)) throw malformed(name);
   return value;
@@ -105,5 +106,5 @@ function count(value: unknown, name: string): number {
 }
 
 function malformed(name: string): Refusal {
-  return new Refusal('malformed', `${name} is not what it must be`);
+  return new Refusal('malformed', `invalid ${name}`);
 }

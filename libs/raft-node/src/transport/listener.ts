@@ -26,18 +26,18 @@ export interface ListenerContext {
   readonly onForeigner: (peer: PeerIdentity) => void;
 }
 
-/** An incoming connection before the end of its handshake. */
+/** An inbound connection that has not completed its handshake. */
 interface Stranger {
   readonly socket: Socket;
   readonly deadline: NodeJS.Timeout;
   frames?: FrameSocket;
 }
 
-/** Takes connections and leads them through the handshake. */
+/** Accepts connections and runs the handshake on them. */
 export class Listener {
   private readonly server: Server;
   private readonly tlsServer: TlsServer | null;
-  /** By remote address and port, the oldest first. */
+  /** Keyed by remote address and port, oldest first. */
   private readonly strangers = new Map<string, Stranger>();
 
   constructor(private readonly context: ListenerContext) {
@@ -58,8 +58,10 @@ export class Listener {
         resolve();
       });
     });
-    // Usually too many open files. Existing connections continue.
-    this.server.on('error', (error) => this.context.counters.log('warn', `Cannot take connections: ${error.message}.`));
+    // Usually caused by too many open files. Existing connections are unaffected.
+    this.server.on('error', (error) =>
+      this.context.counters.log('warn', `Cannot accept connections: ${error.message}.`),
+    );
   }
 
   setTls(tls: TransportTls): void {
@@ -112,11 +114,12 @@ export class Listener {
   }
 
   /**
-   * Closes the oldest connection: a real peer needs only milliseconds, so this one is the least likely to be a peer.
+   * Closes the oldest pending connection. A real peer needs only milliseconds, so the oldest is the least likely to be
+   * one.
    */
   private makeRoom(): void {
     for (const name of this.strangers.keys()) {
-      return this.refuse(name, new Refusal('crowded', 'too many connections without a handshake'));
+      return this.refuse(name, new Refusal('crowded', 'too many connections are waiting for a handshake'));
     }
   }
 

@@ -21,7 +21,7 @@ const data = fc.uint8Array({ maxLength: 400 }).map((bytes) => Buffer.from(bytes)
 
 function encode(message: Message): Buffer {
   const { bound, write } = messageFrame(message);
-  // One extra byte at each end shows whether the encoder writes beyond its bounds.
+  // A guard byte at each end detects writes outside the bounds.
   const out = Buffer.alloc(bound + 2, 0xee);
   const end = write(out, 1);
   expect(end).toBeLessThanOrEqual(1 + bound);
@@ -67,8 +67,8 @@ const anyMessage = fc
   )
   .map((fields) => ({ ...envelope, ...fields }) as Message);
 
-describe('the encoding of messages', () => {
-  it('gives back every message as it was', () => {
+describe('message codec', () => {
+  it('round-trips every message', () => {
     fc.assert(
       fc.property(anyMessage, (message) => {
         expect(decodeMessage(encode(message), 'a#1', 'b#2')).toEqual(message);
@@ -77,13 +77,13 @@ describe('the encoding of messages', () => {
     );
   });
 
-  it('is compact: an append of one entry has 10 bytes beside the data', () => {
+  it('adds only 10 bytes to the data of a single-entry append', () => {
     const entries = [{ type: 'command', index: 101, term: 3, data: Buffer.alloc(256) }] as const;
     const append: Message = { ...envelope, type: 'append', term: 3, prevIndex: 100, prevTerm: 3, commit: 99, entries };
     expect(encode(append)).toHaveLength(256 + 10);
   });
 
-  it('hands entries on as views of what arrived', () => {
+  it('decodes entries as views into the received buffer', () => {
     const entries = [{ type: 'command', index: 101, term: 3, data: Buffer.alloc(9, 1) }] as const;
     const bytes = encode({ ...envelope, type: 'append', term: 3, prevIndex: 100, prevTerm: 3, commit: 99, entries });
     const decoded = decodeMessage(bytes, 'a#1', 'b#2');
@@ -92,7 +92,7 @@ describe('the encoding of messages', () => {
     );
   });
 
-  it('refuses every message that is cut short or has something behind it, and never throws anything else', () => {
+  it('rejects truncated messages and trailing bytes, and throws no other kind of error', () => {
     fc.assert(
       fc.property(anyMessage, fc.double({ min: 0, max: 0.999, noNaN: true }), (message, part) => {
         const bytes = encode(message);
@@ -116,16 +116,16 @@ describe('the encoding of messages', () => {
     );
   });
 
-  it('refuses what the core would not let in', () => {
+  it("rejects a message that the core's validation would reject", () => {
     const entries = [{ type: 'no-op', index: 6, term: 9 }] as const;
     const bytes = encode({ ...envelope, type: 'append', term: 3, prevIndex: 5, prevTerm: 2, commit: 5, entries });
     expect(() => decodeMessage(bytes, 'a#1', 'b#2')).toThrow('malformed message: entry 6 has term 9');
   });
 
-  it('does not believe an amount that the bytes cannot hold', () => {
+  it('rejects a count that the remaining bytes cannot hold', () => {
     const append: Message = { ...envelope, type: 'append', term: 1, prevIndex: 0, prevTerm: 0, commit: 0, entries: [] };
     const bytes = Buffer.concat([encode(append).subarray(0, -1), Buffer.from([0xff, 0xff, 0xff, 0x7f])]);
-    expect(() => decodeMessage(bytes, 'a#1', 'b#2')).toThrow('a field is cut short');
+    expect(() => decodeMessage(bytes, 'a#1', 'b#2')).toThrow('a field is truncated');
     expect(
       encode({
         ...append,

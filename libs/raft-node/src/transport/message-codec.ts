@@ -7,15 +7,15 @@ import { COUNT_BYTES, textBound, WireReader, writeCount, writeText } from './wir
 
 interface Shape {
   readonly type: Message['type'];
-  /** The numbers that follow code and term, in this order. */
+  /** The numeric fields that follow the code and the term, in order. */
   readonly counts: readonly string[];
   readonly flag?: Readonly<Record<string, boolean>>;
 }
 
 /**
- * A message consists of a code (its position in this list), the term, the numbers, and for `append` and `snapshot` the
- * entries or the snapshot. A code never gets another meaning. Sender and receiver are left out, because the handshake
- * has proved them.
+ * A message consists of a code (its index in this list), the term, the numeric fields, and for `append` and `snapshot`
+ * the entries or the snapshot. A code's meaning never changes. The sender and recipient are omitted, because the
+ * handshake has established them.
  */
 const SHAPES: readonly Shape[] = [
   { type: 'append', counts: ['prevIndex', 'prevTerm', 'commit'] },
@@ -37,7 +37,7 @@ const SHAPES: readonly Shape[] = [
   { type: 'read-index-response', counts: ['context', 'index'] },
 ];
 
-/** The first code of each type. A message whose flag is true has the next code. */
+/** The first code of each type. A message whose flag is true uses the next code. */
 const FIRST_CODE = new Map(SHAPES.map(({ type }, code) => [type, code] as const).reverse());
 const ENTRY = { command: 0, 'no-op': 1, configuration: 2 } as const;
 const MEMBER_LISTS = ['voters', 'outgoing', 'learners', 'learnersNext'] as const;
@@ -79,7 +79,7 @@ function writeMessage(out: Buffer, start: number, message: Message): number {
   return at;
 }
 
-/** Indexes are not written: the first entry follows `prevIndex`, and there are no gaps. */
+/** Indexes are omitted, because the first entry follows `prevIndex` and there are no gaps. */
 function writeEntries(out: Buffer, start: number, { entries }: AppendMessage): number {
   let at = writeCount(out, start, entries.length);
   for (const entry of entries) {
@@ -118,7 +118,7 @@ export function decodeMessage(payload: Buffer, from: MemberId, to: MemberId): Me
   const reader = new WireReader(payload);
   const code = reader.byte();
   const shape = SHAPES[code];
-  if (shape === undefined) throw new Refusal('malformed', `message code ${code} is unknown`);
+  if (shape === undefined) throw new Refusal('malformed', `unknown message code ${code}`);
   const message: Record<string, unknown> = { type: shape.type, from, to, term: reader.count(), ...shape.flag };
   for (const name of shape.counts) message[name] = reader.count();
   if (shape.type === 'append') message.entries = readEntries(reader, message.prevIndex as number);
@@ -149,7 +149,7 @@ function readEntry(reader: WireReader, index: number): Entry {
     case ENTRY.configuration:
       return { type: 'configuration', index, term, configuration: readConfiguration(reader) };
     default:
-      throw new Refusal('malformed', `entry code ${code} is unknown`);
+      throw new Refusal('malformed', `unknown entry code ${code}`);
   }
 }
 

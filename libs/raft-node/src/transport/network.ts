@@ -5,7 +5,7 @@ import type { TlsOptions } from 'node:tls';
 import { isIP } from 'node:net';
 import type { Address } from './address';
 
-/** PEM texts. Both sides check the other's certificate against `ca`. The dialler also checks the host name. */
+/** PEM strings. Each side verifies the other's certificate against `ca`. The dialler also verifies the host name. */
 export interface TransportTls {
   readonly cert: string;
   readonly key: string;
@@ -25,7 +25,7 @@ export function tlsServerOptions(tls: TransportTls, handshakeMs: number): TlsOpt
   };
 }
 
-/** Opens a connection, and resolves the host name again each time. `connected` is called when data may be sent. */
+/** Opens a connection, resolving the host name on every call. `connected` is called when data may be sent. */
 export function openSocket(
   { host, port }: Address,
   tls: TransportTls | undefined,
@@ -33,7 +33,7 @@ export function openSocket(
   connected: () => void,
 ): Socket {
   if (tls === undefined) return connectPlain({ ...SOCKET_OPTIONS, host, port, lookup }, connected);
-  // A server name must not be an address (RFC 6066); the certificate is checked against `host` in either case.
+  // The SNI server name must not be an IP address (RFC 6066). The certificate is verified against `host` either way.
   const servername = isIP(host) === 0 ? { servername: host } : {};
   const options = {
     ...tls,

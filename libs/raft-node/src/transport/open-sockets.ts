@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 
-/** All open sockets of a transport, also those before their handshake, so that closing leaves none behind. */
+/** Tracks all of a transport's sockets, including those still in their handshake, so that closing it leaks none. */
 export class OpenSockets {
   private readonly sockets = new Set<Socket>();
   private onEmpty: () => void = () => undefined;
@@ -13,7 +13,7 @@ export class OpenSockets {
     });
   }
 
-  /** Resolves when all sockets are closed. Those that are still open after `graceMs` are destroyed. */
+  /** Resolves when all sockets are closed. Any still open after `graceMs` are destroyed. */
   async waitUntilClosed(graceMs: number): Promise<void> {
     if (this.sockets.size === 0) return;
     const cutOff = setTimeout(() => this.sockets.forEach((socket) => socket.destroy()), graceMs);

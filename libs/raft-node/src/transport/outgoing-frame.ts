@@ -1,12 +1,12 @@
-/** A frame that waits to be sent. Its payload is encoded only once, directly into the record for the socket. */
+/** A frame waiting to be sent. Its payload is encoded only once, directly into the outgoing record. */
 export interface OutgoingFrame {
   readonly type: number;
-  /** The most bytes that `write` needs. */
+  /** An upper bound on the bytes that `write` needs. */
   readonly bound: number;
-  /** Writes the payload at `at`; returns where it ends. */
+  /** Writes the payload at offset `at` and returns the end offset. */
   write(out: Buffer, at: number): number;
-  /** True once the frame has been written: from then on, the other side may have seen it. */
+  /** True once the frame has been written, after which the peer may have seen it. */
   sent?: boolean;
-  /** True if nobody waits for the answer any more: then the frame is not sent. */
+  /** True if the caller is no longer waiting for the response. The frame is then not sent. */
   cancelled?: boolean;
 }

@@ -7,15 +7,15 @@ import { PeerError } from './transport';
 
 export interface LinkEvents {
   onPeer(peer: PeerIdentity): void;
-  /** The connection broke, or could not be made. */
+  /** Called when the connection breaks or cannot be established. */
   onDown(): void;
-  /** Between 0 and 1, for the back-off. */
+  /** Returns a random number between 0 and 1, for backoff jitter. */
   random(): number;
 }
 
 /**
- * This node's connection to one peer in one lane. The connection for messages is opened at once, and again with growing
- * pauses when it breaks. The one for bulk data is opened by the first request.
+ * This node's connection to one peer on one lane. The messages lane connects immediately, and reconnects with
+ * exponential backoff. The bulk lane connects on its first request.
  */
 export class PeerLink {
   private session: DialledSession | null = null;
@@ -41,7 +41,7 @@ export class PeerLink {
     return this.session?.send(message) ?? false;
   }
 
-  /** Waits while a connection is being opened, but not during a pause between two attempts. */
+  /** Waits for a connection attempt in progress, but fails immediately during backoff. */
   async request(method: string, body: Uint8Array, { timeoutMs }: RequestOptions): Promise<Uint8Array> {
     if (this.session === null && this.retry === null) this.connect();
     if (this.session !== null) return this.session.request(method, body, timeoutMs);
@@ -51,7 +51,7 @@ export class PeerLink {
     return session.request(method, body, timeoutMs - (performance.now() - begin));
   }
 
-  /** Ends the pause between two attempts, because the peer has just connected to this node. */
+  /** Skips the rest of the backoff, because the peer has just connected to this node. */
   wake(): void {
     if (this.retry === null) return;
     clearTimeout(this.retry);
@@ -59,7 +59,7 @@ export class PeerLink {
     this.connect();
   }
 
-  /** Opens a new connection. The old one closes when its requests are answered. */
+  /** Opens a new connection. The old one closes once its requests have been answered. */
   renew(): void {
     const was = this.session;
     const wanted = this.lane === 'messages' || was !== null || this.attempt !== null;
@@ -100,7 +100,8 @@ export class PeerLink {
     this.attempt = null;
     this.session = session;
     this.lastReason = '';
-    // Only a connection that lasts shortens the pauses again: a peer may accept each one and close it at once.
+    // Reset the backoff only once the connection has lasted, because a peer may accept each one and close it
+    // immediately.
     this.stable = setTimeout(() => (this.failures = 0), this.context.limits.backOffMaxMs);
     session.onClose = (reason) => this.session === session && this.down(reason);
     if (this.lane === 'bulk') session.onIdle = () => this.rest(session);
@@ -146,11 +147,14 @@ export class PeerLink {
   }
 }
 
-/** Rejects with `unreachable` if the outcome takes longer than `timeoutMs`, because nothing has been sent yet. */
+/**
+ * Rejects with `unreachable` if `outcome` takes longer than `timeoutMs`. That code is correct because nothing has been
+ * sent yet.
+ */
 export function withTimeout<T>(timeoutMs: number, outcome: Promise<T>): Promise<T> {
   let timer: NodeJS.Timeout;
   const late = new Promise<never>((_, reject) => {
-    timer = setTimeout(() => reject(new PeerError('unreachable', 'not connected in time')), timeoutMs);
+    timer = setTimeout(() => reject(new PeerError('unreachable', 'timed out while connecting')), timeoutMs);
   });
   return Promise.race([outcome, late]).finally(() => clearTimeout(timer));
 }

@@ -7,7 +7,7 @@ import { PeerError } from './transport';
 
 type Links = Readonly<Record<Lane, PeerLink>>;
 
-/** The connections to the nodes that `setPeers` names. */
+/** The connections to the nodes passed to `setPeers`. */
 export class PeerTable {
   private addresses: ReadonlyMap<string, string> = new Map();
   private readonly links = new Map<string, Links>();
@@ -30,7 +30,7 @@ export class PeerTable {
     this.addresses = new Map([...addresses].filter(([nodeId]) => nodeId !== own));
     if (this.handlers === null) return;
     for (const [nodeId, links] of this.links) {
-      if (links.messages.address !== this.addresses.get(nodeId)) this.drop(nodeId, links, 'it is no peer any more');
+      if (links.messages.address !== this.addresses.get(nodeId)) this.drop(nodeId, links, 'no longer a peer');
     }
     for (const [nodeId, address] of this.addresses) {
       if (!this.links.has(nodeId)) this.links.set(nodeId, this.link(nodeId, address, this.handlers));
@@ -46,7 +46,7 @@ export class PeerTable {
 
   async request(nodeId: string, method: string, body: Uint8Array, options: RequestOptions): Promise<Uint8Array> {
     const links = this.links.get(nodeId);
-    if (links === undefined) throw new PeerError('unreachable', `${nodeId} is no peer of this node`);
+    if (links === undefined) throw new PeerError('unreachable', `${nodeId} is not a peer of this node`);
     return links[options.lane ?? 'messages'].request(method, body, options);
   }
 
@@ -65,7 +65,7 @@ export class PeerTable {
 
   close(): void {
     this.handlers = null;
-    for (const [nodeId, links] of this.links) this.drop(nodeId, links, 'this node closes');
+    for (const [nodeId, links] of this.links) this.drop(nodeId, links, 'this node is shutting down');
   }
 
   private link(nodeId: string, address: string, { onPeer }: TransportHandlers): Links {
@@ -84,7 +84,7 @@ export class PeerTable {
     bulk.end(reason);
   }
 
-  /** Reports after the caller's turn, and only once per node, because `send` is called in the middle of other work. */
+  /** Reports in a microtask and only once per node, because `send` is called in the middle of other work. */
   private tellUnreachable(nodeId: string): void {
     if (this.unreachable.size === 0) queueMicrotask(() => this.tellAll());
     this.unreachable.add(nodeId);

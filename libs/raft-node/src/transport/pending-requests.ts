@@ -1,7 +1,7 @@
 import type { OutgoingFrame } from './outgoing-frame';
 import { PeerError } from './transport';
 
-/** With a longer time, Node's timers fire at once. */
+/** Node's timers fire immediately if given a longer delay. */
 const LONGEST_TIMEOUT_MS = 2 ** 31 - 1;
 
 interface Pending {
@@ -11,7 +11,7 @@ interface Pending {
   readonly reject: (error: PeerError) => void;
 }
 
-/** Requests of one connection that have no answer yet. */
+/** The requests on one connection that are still waiting for a response. */
 export class PendingRequests {
   private readonly pending = new Map<number, Pending>();
   private lastId = 0;
@@ -23,11 +23,11 @@ export class PendingRequests {
   add(frameOf: (id: number) => OutgoingFrame, timeoutMs: number, onSettled: () => void) {
     const id = (this.lastId += 1);
     const frame = frameOf(id);
-    const answer = new Promise<Uint8Array>((resolve, reject) => {
+    const response = new Promise<Uint8Array>((resolve, reject) => {
       const timer = setTimeout(() => this.timedOut(id, timeoutMs), Math.min(timeoutMs, LONGEST_TIMEOUT_MS));
       this.pending.set(id, { frame, timer, resolve, reject });
     });
-    return { frame, answer: answer.finally(onSettled) };
+    return { frame, response: response.finally(onSettled) };
   }
 
   onAnswer(id: number, body: Uint8Array): void {
@@ -48,7 +48,7 @@ export class PendingRequests {
     const frame = this.pending.get(id)!.frame;
     frame.cancelled = true;
     const code = frame.sent === true ? 'timeout' : 'unreachable';
-    this.onFailure(id, new PeerError(code, `no answer within ${Math.round(timeoutMs)} ms`));
+    this.onFailure(id, new PeerError(code, `no response within ${Math.round(timeoutMs)} ms`));
   }
 
   private remove(id: number): Pending | undefined {

@@ -5,15 +5,15 @@ import { Refusal } from './refusal';
 
 const ALGORITHM = 'aes-256-gcm';
 const TAG_BYTES = 16;
-/** Where the frames of a record begin. */
+/** The offset of a record's first frame. */
 export const RECORD_HEADER = FRAME_HEADER + TAG_BYTES;
 
 /**
- * A record carries the frames of one turn under one authentication tag: GMAC over the frames, with the record's number
- * in its direction as the nonce. A key serves one direction of one session, so no nonce is used twice. Even on plain
- * TCP, nobody can change, omit, insert, repeat or reorder frames unnoticed. Only TLS prevents others from reading them.
- *
- * Measured CPU time: 4.1 us for 340 bytes, 4.8 us for 16 KiB, 35 us for 256 KiB; HMAC-SHA256 takes 2.8, 12 and 151 us.
+ * A record carries one turn's frames under one authentication tag: a GMAC over the frames, with the record's sequence
+ * number as the nonce. Each key is used for one direction of one session, so no nonce is reused. Even over plain TCP,
+ * frames cannot be modified, dropped, inserted, replayed or reordered undetected. Only TLS makes them confidential.
+ * Measured CPU time: 4.1 us for 340 bytes, 4.8 us for 16 KiB and 35 us for 256 KiB. HMAC-SHA256 takes 2.8, 12 and 151
+ * us.
  */
 class RecordNumber {
   private readonly nonce = Buffer.alloc(12);
@@ -32,7 +32,7 @@ export class RecordSigner {
 
   constructor(private readonly key: KeyObject) {}
 
-  /** Writes the header and the tag, for which the record has room before its frames. */
+  /** Writes the header and the tag into the space reserved before the record's frames. */
   sign(record: Buffer): void {
     writeFrameHeader(record, 0, FRAME.record, record.length - FRAME_HEADER);
     const cipher = createCipheriv(ALGORITHM, this.key, this.number.next()).setAAD(record.subarray(RECORD_HEADER));
@@ -46,12 +46,12 @@ export class RecordVerifier {
 
   constructor(private readonly key: KeyObject) {}
 
-  /** Checks a record, which is given without its frame header, and returns its frames. */
+  /** Verifies a record, passed without its frame header, and returns its frames. */
   verify(record: Buffer): Buffer {
     const frames = record.subarray(TAG_BYTES);
     const tag = record.subarray(0, TAG_BYTES);
     if (tag.length < TAG_BYTES || !this.matches(frames, tag)) {
-      throw new Refusal('tampered', 'a record does not bear the tag of this session');
+      throw new Refusal('tampered', 'a record has an invalid authentication tag');
     }
     return frames;
   }

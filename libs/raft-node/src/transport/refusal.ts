@@ -1,6 +1,6 @@
 import type { PeerIdentity } from './transport';
 
-/** Why this side closed a connection. `stats().refused` counts by these names. */
+/** Why this side closed a connection. `stats().refused` is keyed by these names. */
 export type RefusalReason =
   | 'cluster'
   | 'crowded'
@@ -16,12 +16,12 @@ export type RefusalReason =
   | 'tls';
 
 export class Refusal extends Error {
-  override readonly name = 'Refusal';
+  override readonly name = 'ConnectionRejection';
 
   constructor(
     readonly reason: RefusalReason,
     message: string,
-    /** The member of another cluster that was refused. It knows the secret. */
+    /** The rejected peer, if it knows the secret but belongs to another cluster. */
     readonly foreigner?: PeerIdentity,
   ) {
     super(message);

@@ -2,7 +2,7 @@ import { FRAME } from './frame';
 import type { OutgoingFrame } from './outgoing-frame';
 import { COUNT_BYTES, textBound, WireReader, writeCount, writeText } from './wire-bytes';
 
-/** A request consists of its id, the method and the body. Its sender counts the ids from 1 on each connection. */
+/** A request consists of its ID, the method and the body. The sender numbers requests from 1 on each connection. */
 export function requestFrame(id: number, method: string, body: Uint8Array): OutgoingFrame {
   return {
     type: FRAME.request,

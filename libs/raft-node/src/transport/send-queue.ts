@@ -2,10 +2,10 @@ import { FRAME_HEADER, writeFrameHeader } from './frame';
 import type { OutgoingFrame } from './outgoing-frame';
 import { RECORD_HEADER } from './record-tag';
 
-/** A record contains as many frames as fit into this size, and at least one. */
+/** A record contains as many frames as fit in this size, and always at least one. */
 const RECORD_BYTES = 256 << 10;
 
-/** Frames that wait for the socket, in order. They are encoded only when they are sent, directly into the record. */
+/** The ordered queue of frames waiting for the socket. They are encoded only when sent, directly into the record. */
 export class SendQueue {
   private frames: OutgoingFrame[] = [];
   private next = 0;
@@ -24,7 +24,7 @@ export class SendQueue {
     this.held += frame.bound;
   }
 
-  /** The next record, with room for its header and tag; null if no frame is waiting. */
+  /** Returns the next record, with space reserved for its header and tag, or null if the queue is empty. */
   nextRecord(): { readonly record: Buffer; readonly frames: number } | null {
     const taken = this.nextFrames();
     if (taken.length === 0) return null;

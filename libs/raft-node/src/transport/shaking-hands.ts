@@ -5,13 +5,13 @@ import type { Refusal } from './refusal';
 import type { TransportCounters } from './transport-counters';
 
 export interface HandshakeEvents {
-  /** Called before the next frame is read, so that the new owner of the socket misses none. */
+  /** Called before the next frame is read, so that the socket's new owner misses none. */
   onAgreement(socket: FrameSocket, agreement: Agreement): void;
-  /** Called if the connection closes during the handshake. `refusal` is set if this side refused the peer. */
+  /** Called if the connection closes during the handshake. `rejection` is set if this side rejected the peer. */
   onFailure(reason: string, refusal: Refusal | null): void;
 }
 
-/** Takes a connected socket through a handshake. The caller has to limit the time. */
+/** Runs a handshake on a connected socket. The caller must enforce a timeout. */
 export function shakeHands(
   socket: Socket,
   handshake: Handshake,

@@ -9,15 +9,15 @@ import { FRAME, frame } from './frame';
 
 const quick = { backOffMinMs: 5, backOffMaxMs: 20 };
 
-/** Somebody with a socket and no secret. */
-function aStranger(at: { readonly address: string }): Socket & { gone: boolean } {
-  const socket = Object.assign(connect(parseAddress(at.address)), { gone: false });
-  socket.on('error', () => undefined).on('close', () => (socket.gone = true));
+/** A client that has a socket but no secret. */
+function aStranger(at: { readonly address: string }): Socket & { isClosed: boolean } {
+  const socket = Object.assign(connect(parseAddress(at.address)), { isClosed: false });
+  socket.on('error', () => undefined).on('close', () => (socket.isClosed = true));
   closedAtTheEnd({ close: async () => void socket.destroy() });
   return socket.resume() as typeof socket;
 }
 
-/** Bytes that depend on the seed alone (xorshift). */
+/** Generates deterministic bytes from a seed (xorshift). */
 function randomBytes(seed: number, length: number): Buffer {
   let state = seed * 2_654_435_761 + 1;
   return Buffer.from(
@@ -39,24 +39,24 @@ async function tapped(limits = {}): Promise<{ one: TransportUnderTest; two: Tran
   return { one, two, tap };
 }
 
-describe('the TCP transport among strangers', () => {
+describe('TcpTransport with untrusted clients', () => {
   afterEach(closeAll);
 
-  it('closes a dialler with a wrong secret, counts it, and says so on both sides', async () => {
+  it('rejects a dialler with the wrong secret, counts it, and logs it on both sides', async () => {
     const one = await aTransport('node-1', { secrets: ['another'], limits: quick });
     const two = await aTransport('node-2');
     one.reach(two);
     await eventually(() => (two.refused.secret ?? 0) > 2);
-    expect(two.log.join()).toContain('(secret, 1 so far): it does not know the cluster secret of this node');
-    expect(one.log.join()).toContain('it may know another cluster secret');
-    // The reason stays the same, so one line is enough for all attempts.
+    expect(two.log.join()).toContain("(secret, 1 so far): the peer does not know this node's cluster secret");
+    expect(one.log.join()).toContain('the peer may have a different cluster secret');
+    // The reason never changes, so all attempts produce only one log line.
     expect(one.log).toHaveLength(1);
     const asked = one.transport.requestAt(two.address, 'join', Buffer.alloc(0), { timeoutMs: 10_000 });
     await expect(asked).rejects.toMatchObject({ code: 'refused' });
     expect([one.peers, two.peers, two.messages]).toEqual([[], [], []]);
   });
 
-  it('accepts every secret of its list', async () => {
+  it('accepts any secret in its list', async () => {
     const two = await aTransport('node-2', { secrets: ['new', 'old'] });
     for (const secrets of [['old'], ['old', 'new'], ['new']]) {
       const one = await aTransport('node-1', { secrets });
@@ -66,16 +66,16 @@ describe('the TCP transport among strangers', () => {
     expect(two.refused).toEqual({});
   });
 
-  it('has nothing to do with another cluster', async () => {
+  it('rejects a peer from another cluster', async () => {
     const one = await aTransport('node-1', { identity: anIdentity('node-1', 'cluster-b'), limits: quick });
     const two = await aTransport('node-2');
     one.reach(two);
     await eventually(() => (two.refused.cluster ?? 0) > 0 && (one.refused.cluster ?? 0) > 0);
-    expect(one.log.join()).toContain('it belongs to cluster cluster-a, this node to cluster-b');
+    expect(one.log.join()).toContain('the peer belongs to cluster cluster-a, but this node belongs to cluster-b');
     expect(two.peers).toEqual([]);
   });
 
-  it('takes no messages while one of both has no cluster', async () => {
+  it('delivers no messages while either side has no cluster', async () => {
     const one = await aTransport('node-1', { identity: anIdentity('node-1', null) });
     const two = await aTransport('node-2');
     one.reach(two);
@@ -86,28 +86,28 @@ describe('the TCP transport among strangers', () => {
     expect(two.messages).toEqual([]);
   });
 
-  it('refuses a node other than the one that should be there', async () => {
+  it('rejects a node other than the expected one', async () => {
     const one = await aTransport('node-1', { limits: quick });
     const two = await aTransport('node-2');
     one.transport.setPeers(new Map([['node-3', two.address]]));
     await eventually(() => (one.refused.identity ?? 0) > 0);
-    expect(one.log.join()).toContain('it is node-2, not node-3');
+    expect(one.log.join()).toContain('the peer is node-2, not node-3');
   });
 
-  it('refuses a peer that speaks only newer versions, and both sides say which', async () => {
+  it('rejects a peer that supports only newer versions, and both sides log the ranges', async () => {
     const one = await aTransport('node-1', { limits: quick });
     const two = await aTransport('node-2', { versions: [2, 3] });
     one.reach(two);
     await eventually(() => (one.refused.protocol ?? 0) > 0 && (two.refused.protocol ?? 0) > 0);
-    expect(one.log.join()).toContain('this node speaks versions 1 to 1 of the peer protocol, the other one 2 to 3');
-    expect(two.log.join()).toContain('this node speaks versions 2 to 3 of the peer protocol, the other one 1 to 1');
+    expect(one.log.join()).toContain('this node supports peer protocol versions 1 to 1, but the peer supports 2 to 3');
+    expect(two.log.join()).toContain('this node supports peer protocol versions 2 to 3, but the peer supports 1 to 1');
   });
 
-  it('survives random bytes of 200 seeds, and talks to its peers meanwhile', async () => {
+  it('survives random bytes from 200 seeds and keeps talking to its peers', async () => {
     const { one, two } = await tapped();
     for (let seed = 1; seed <= 200; seed++) {
       const bytes = randomBytes(seed, 1 + ((seed * 37) % 6000));
-      // Every second one begins with a valid frame header.
+      // Every other input starts with a valid frame header.
       aStranger(two).end(seed % 2 === 0 ? bytes : frame(1 + ((seed >> 1) % 4), bytes.subarray(0, 4000)));
     }
     const count = () => Object.values(two.refused).reduce((sum, n) => sum + n, 0);
@@ -118,48 +118,48 @@ describe('the TCP transport among strangers', () => {
     expect(two.log.length).toBeLessThan(40);
   });
 
-  it('closes at the header of a frame that is too large, before a byte of it is there', async () => {
+  it('rejects an oversized frame from its header, before any payload arrives', async () => {
     const two = await aTransport('node-2');
     const stranger = aStranger(two);
     stranger.write(frame(FRAME.hello, Buffer.alloc(4097)).subarray(0, 5));
-    await eventually(() => stranger.gone);
+    await eventually(() => stranger.isClosed);
     expect(two.refused).toEqual({ 'frame-too-large': 1 });
   });
 
-  it('waits no longer than the deadline for who sends a byte now and then', async () => {
+  it('enforces the handshake deadline on a client that trickles bytes', async () => {
     const two = await aTransport('node-2', { limits: { handshakeMs: 100 } });
     const [silent, slow] = [aStranger(two), aStranger(two)];
     slow.write(frame(FRAME.hello, Buffer.alloc(4000)).subarray(0, 5));
     const drip = setInterval(() => slow.write(Buffer.from([20])), 5);
-    await eventually(() => silent.gone && slow.gone);
+    await eventually(() => silent.isClosed && slow.isClosed);
     clearInterval(drip);
     expect(two.refused).toEqual({ slow: 2 });
   });
 
-  it('lets peers in while strangers hold all places', async () => {
+  it('accepts peers while unauthenticated clients fill every slot', async () => {
     const two = await aTransport('node-2', { limits: { unauthenticated: 4 } });
     const strangers = Array.from({ length: 12 }, () => aStranger(two));
     await eventually(() => two.refused.crowded === 8);
     const one = await aTransport('node-1');
     one.reach(two);
     await one.firstMessageTo(two);
-    expect(strangers.filter(({ gone }) => !gone).length).toBeLessThanOrEqual(4);
+    expect(strangers.filter(({ isClosed }) => !isClosed).length).toBeLessThanOrEqual(4);
   });
 
-  it('refuses a recorded session that is played again', async () => {
+  it('rejects a replayed session', async () => {
     const { one, two, tap } = await tapped();
     for (let index = 1; index <= 10; index++) one.append('node-2', index);
     await eventually(() => two.messages.length === 10);
     const before = two.transport.stats();
     const stranger = aStranger(two);
     stranger.write(Buffer.concat(tap.connections[0]!.fromDialler));
-    await eventually(() => stranger.gone);
+    await eventually(() => stranger.isClosed);
     expect(two.refused).toEqual({ secret: 1 });
     expect(two.transport.stats().connections).toBe(before.connections);
     expect(two.messages).toHaveLength(10);
   });
 
-  it('does not take its own words for those of a peer', async () => {
+  it('rejects its own handshake reflected back to it', async () => {
     const one = await aTransport('node-1', { limits: quick });
     const mirror = createServer((socket) => void socket.on('error', () => undefined).pipe(socket));
     await new Promise<void>((resolve) => mirror.listen(0, '127.0.0.1', resolve));
@@ -172,11 +172,11 @@ describe('the TCP transport among strangers', () => {
 
   it.each([
     ['a changed byte', (chunk: Buffer) => Buffer.from(chunk).fill(chunk.at(-1)! ^ 1, chunk.length - 1)],
-    ['a doubled record', (chunk: Buffer) => Buffer.concat([chunk, chunk])],
-    ['a foreign record', (chunk: Buffer) => Buffer.concat([frame(FRAME.record, Buffer.alloc(40)), chunk])],
-    ['a frame outside of a record', (chunk: Buffer) => Buffer.concat([frame(FRAME.message, Buffer.alloc(9)), chunk])],
+    ['a duplicated record', (chunk: Buffer) => Buffer.concat([chunk, chunk])],
+    ['a forged record', (chunk: Buffer) => Buffer.concat([frame(FRAME.record, Buffer.alloc(40)), chunk])],
+    ['a frame outside a record', (chunk: Buffer) => Buffer.concat([frame(FRAME.message, Buffer.alloc(9)), chunk])],
     ['a second hello', (chunk: Buffer) => Buffer.concat([frame(FRAME.hello, Buffer.alloc(9)), chunk])],
-  ])('closes an authenticated connection with %s in it, and connects again', async (_, change) => {
+  ])('closes an authenticated connection that carries %s, and reconnects', async (_, change) => {
     const { one, two, tap } = await tapped();
     tap.connections[0]!.change = change;
     one.append('node-2', 1);
@@ -186,7 +186,7 @@ describe('the TCP transport among strangers', () => {
     expect(two.indexes.length).toBeLessThanOrEqual(1);
   });
 
-  it('delivers nothing of a frame that is cut off', async () => {
+  it('delivers nothing from a truncated frame', async () => {
     const { one, two, tap } = await tapped();
     const [connection] = tap.connections;
     connection!.change = (chunk) => {
@@ -200,7 +200,7 @@ describe('the TCP transport among strangers', () => {
     expect([two.messages, two.refused]).toEqual([[], {}]);
   });
 
-  it('notices on both sides that nothing comes through any more', async () => {
+  it('detects a silent connection on both sides', async () => {
     const { one, two, tap } = await tapped({ pingMs: 100, silenceMs: 2_000 });
     tap.connections[0]!.hold();
     await eventually(() => one.refused.silent === 1 && two.refused.silent === 1);

@@ -5,10 +5,10 @@ import { PeerError } from './transport';
 
 const quick = { backOffMinMs: 5, backOffMaxMs: 20 };
 
-describe('requests over the TCP transport', () => {
+describe('TcpTransport requests', () => {
   afterEach(closeAll);
 
-  it('answers requests in both directions at once, each with its own answer', async () => {
+  it('matches each response to its request, in both directions concurrently', async () => {
     const { one, two } = await twoTransports();
     one.onRequest = two.onRequest = async (method, body) => {
       // Later requests are answered earlier.
@@ -24,29 +24,29 @@ describe('requests over the TCP transport', () => {
     await Promise.all([ask(one, 'node-2'), ask(two, 'node-1')]);
   });
 
-  it('hands the code and message of a refusal to the asker', async () => {
+  it("passes a handler's error code and message to the caller", async () => {
     const { one, two } = await twoTransports();
-    two.onRequest = () => Promise.reject(new PeerError('no-leader', 'nobody leads'));
+    two.onRequest = () => Promise.reject(new PeerError('no-leader', 'no leader'));
     const answer = one.transport.request('node-2', 'propose', Buffer.alloc(1), { timeoutMs: 10_000 });
-    await expect(answer).rejects.toMatchObject({ name: 'PeerError', code: 'no-leader', message: 'nobody leads' });
-    two.onRequest = () => Promise.reject(new Error('a surprise'));
+    await expect(answer).rejects.toMatchObject({ name: 'PeerError', code: 'no-leader', message: 'no leader' });
+    two.onRequest = () => Promise.reject(new Error('unexpected error'));
     const surprise = one.transport.request('node-2', 'propose', Buffer.alloc(1), { timeoutMs: 10_000 });
-    await expect(surprise).rejects.toMatchObject({ code: 'failed', message: 'a surprise' });
+    await expect(surprise).rejects.toMatchObject({ code: 'failed', message: 'unexpected error' });
   });
 
-  it('gives up on an answer in time, and passes over it when it comes after all', async () => {
+  it('times out, and ignores a response that arrives late', async () => {
     const { one, two } = await twoTransports();
-    let answer = (_: Uint8Array): void => undefined;
-    two.onRequest = () => new Promise((resolve) => (answer = resolve));
+    let respond = (_: Uint8Array): void => undefined;
+    two.onRequest = () => new Promise((resolve) => (respond = resolve));
     const late = one.transport.request('node-2', 'slow', Buffer.alloc(0), { timeoutMs: 500 });
     await expect(late).rejects.toMatchObject({ code: 'timeout' });
-    answer(Buffer.from('too late'));
+    respond(Buffer.from('too late'));
     two.onRequest = () => Promise.resolve(Buffer.from('in time'));
     const next = await one.transport.request('node-2', 'quick', Buffer.alloc(0), { timeoutMs: 10_000 });
     expect(String(next)).toBe('in time');
   });
 
-  it('does not send a request that nobody waits for any more, and says that it was not seen', async () => {
+  it('does not send a request that timed out in the queue, and reports it as unreachable', async () => {
     const one = await aTransport('node-1');
     const two = await aTransport('node-2');
     const tap = closedAtTheEnd(await new Tap(two.address).open());
@@ -63,17 +63,17 @@ describe('requests over the TCP transport', () => {
         () => 'answered',
         (error: PeerError) => error.code,
       );
-    // More than the kernel buffers, so that the next request stays in the queue.
+    // Send more than the kernel buffers, so that the next request stays in the queue.
     const large = [ask('large', 20_000, 7 << 20), ask('large', 20_000, 7 << 20)];
     await new Promise((resolve) => setImmediate(resolve));
-    expect(await ask('given up', 30)).toBe('unreachable');
+    expect(await ask('abandoned', 30)).toBe('unreachable');
     tap.connections[0]!.release();
     expect(await Promise.all(large)).toEqual(['answered', 'answered']);
     expect(await ask('last', 20_000)).toBe('answered');
     expect(seen).toEqual(['large', 'large', 'last']);
   });
 
-  it('asks an address whose node it does not know, without a cluster on either side', async () => {
+  it("sends a request to an unknown node's address when neither side has a cluster", async () => {
     const one = await aTransport('node-1', { identity: anIdentity('node-1', null) });
     const two = await aTransport('node-2', { identity: anIdentity('node-2', null) });
     const body = Buffer.from('?');
@@ -82,21 +82,21 @@ describe('requests over the TCP transport', () => {
     expect(two.peers).toEqual([anIdentity('node-1', null)]);
   });
 
-  it('still gets the answers to what it asked under its old identity', async () => {
+  it('still receives responses to requests sent under its old identity', async () => {
     const one = await aTransport('node-1', { identity: anIdentity('node-1', null), limits: quick });
     const two = await aTransport('node-2', { limits: quick });
     one.reach(two);
-    let answer = (_: Uint8Array): void => undefined;
-    two.onRequest = () => new Promise((resolve) => (answer = resolve));
+    let respond = (_: Uint8Array): void => undefined;
+    two.onRequest = () => new Promise((resolve) => (respond = resolve));
     const asked = one.transport.request('node-2', 'join', Buffer.alloc(0), { timeoutMs: 10_000 });
     await eventually(() => two.transport.stats().framesReceived > 0);
     one.transport.setIdentity(anIdentity('node-1'));
     await one.firstMessageTo(two);
-    answer(Buffer.from('welcome'));
+    respond(Buffer.from('welcome'));
     expect(String(await asked)).toBe('welcome');
   });
 
-  it('closes a bulk connection that nobody uses, and opens it for the next request', async () => {
+  it('closes an idle bulk connection and reopens it for the next request', async () => {
     const { one } = await twoTransports({ pingMs: 10, silenceMs: 5000, idleMs: 30 });
     const bulk = { timeoutMs: 10_000, lane: 'bulk' } as const;
     const connections = () => one.transport.stats().connections;
@@ -108,7 +108,7 @@ describe('requests over the TCP transport', () => {
     expect(connections()).toBe(before + 2);
   });
 
-  it('asks no more than it may at once, and answers no more either', async () => {
+  it('limits the requests in flight, both sent and received', async () => {
     const { one, two } = await twoTransports({ requestsInFlight: 3 });
     two.onRequest = () => new Promise(() => undefined);
     const ask = (timeoutMs = 1_000): Promise<string> => {
@@ -119,7 +119,7 @@ describe('requests over the TCP transport', () => {
     expect(await ask(10_000)).toBe('overloaded');
   });
 
-  it('refuses a request and an answer beyond the limit, and stays connected', async () => {
+  it('rejects an oversized request or response and stays connected', async () => {
     const { one, two } = await twoTransports({ frameBytes: 10_000 });
     const options = { timeoutMs: 10_000 };
     const large = one.transport.request('node-2', 'x', Buffer.alloc(10_001), options);

@@ -6,10 +6,10 @@ import { aTransport, closeAll } from '../../test/a-transport';
 const authority = anAuthority('the cluster');
 const limits = { backOffMinMs: 5, backOffMaxMs: 20 };
 
-describe('the TCP transport with TLS', () => {
+describe('TcpTransport with TLS', () => {
   afterEach(closeAll);
 
-  it('carries messages and requests between nodes whose certificates are of the same authority', async () => {
+  it('carries messages and requests between nodes with certificates from the same CA', async () => {
     const [one, two] = [
       await aTransport('node-1', { tls: authority.issue('127.0.0.1'), limits }),
       await aTransport('node-2', { tls: authority.issue('127.0.0.1'), limits }),
@@ -25,9 +25,9 @@ describe('the TCP transport with TLS', () => {
   });
 
   it.each([
-    ['of another authority', anAuthority('somebody else').issue('127.0.0.1')],
-    ['of no use', undefined],
-  ])('lets nobody in whose certificate is %s', async (_, tls) => {
+    ['from another CA', anAuthority('another CA').issue('127.0.0.1')],
+    ['missing', undefined],
+  ])('rejects a client whose certificate is %s', async (_, tls) => {
     const one = await aTransport('node-1', { tls: tls && { ...tls, ca: authority.ca }, limits });
     const two = await aTransport('node-2', { tls: authority.issue('127.0.0.1'), limits });
     one.reach(two);
@@ -37,7 +37,7 @@ describe('the TCP transport with TLS', () => {
     expect([one.peers, two.peers]).toEqual([[], []]);
   });
 
-  it('says nothing to a node whose certificate is for another host, or of another authority', async () => {
+  it('rejects a server whose certificate is for another host or from another CA', async () => {
     const one = await aTransport('node-1', { tls: authority.issue('127.0.0.1'), limits });
     for (const tls of [authority.issue('node-2.test'), { ...anAuthority('x').issue('127.0.0.1'), ca: authority.ca }]) {
       const two = await aTransport('node-2', { tls, limits });
@@ -47,8 +47,8 @@ describe('the TCP transport with TLS', () => {
     expect(one.refused).toEqual({ tls: 2 });
   });
 
-  it('takes another certificate and another authority while it runs, for connections from then on', async () => {
-    const next = anAuthority('the next one');
+  it('reloads its certificate and CA at runtime for new connections', async () => {
+    const next = anAuthority('the new CA');
     const [one, two] = [
       await aTransport('node-1', { tls: authority.issue('127.0.0.1'), limits }),
       await aTransport('node-2', { tls: authority.issue('127.0.0.1'), limits }),
@@ -61,7 +61,7 @@ describe('the TCP transport with TLS', () => {
     const both = authority.ca + next.ca;
     const steps: readonly (readonly [() => void, string])[] = [
       [() => undefined, 'join:?'],
-      // One side changes to the new authority before the other one trusts it.
+      // One side switches to the new CA before the other trusts it.
       [() => two.transport.setTls(next.issue('127.0.0.1')), 'refused'],
       [() => one.transport.setTls({ ...authority.issue('127.0.0.1'), ca: both }), 'refused'],
       [() => two.transport.setTls({ ...next.issue('127.0.0.1'), ca: both }), 'join:?'],
@@ -76,7 +76,7 @@ describe('the TCP transport with TLS', () => {
     expect(() => plain.transport.setTls(next.issue('127.0.0.1'))).toThrow(TypeError);
   });
 
-  it('still asks for the secret', async () => {
+  it('still requires the cluster secret', async () => {
     const one = await aTransport('node-1', { tls: authority.issue('127.0.0.1'), secrets: ['another'], limits });
     const two = await aTransport('node-2', { tls: authority.issue('127.0.0.1'), limits });
     one.reach(two);
@@ -84,7 +84,7 @@ describe('the TCP transport with TLS', () => {
     expect(two.peers).toEqual([]);
   });
 
-  it('does not wait for ever for who connects and does not begin', async () => {
+  it('times out a client that connects but never starts TLS', async () => {
     const two = await aTransport('node-2', { tls: authority.issue('127.0.0.1'), limits: { handshakeMs: 50 } });
     const one = await aTransport('node-1', { limits });
     const asked = one.transport.requestAt(two.address, 'join', Buffer.alloc(0), { timeoutMs: 10_000 });

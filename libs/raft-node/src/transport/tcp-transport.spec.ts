@@ -8,7 +8,7 @@ import type { PeerError } from './transport';
 
 const quick = { backOffMinMs: 5, backOffMaxMs: 20 };
 
-/** Resolves the name of node-2 to what `current` says at that moment. */
+/** A DNS lookup that resolves every name to the address that `current` returns. */
 function aDirectory(current: () => string): LookupFunction {
   return (_host, options, callback) => {
     const address = current();
@@ -17,10 +17,10 @@ function aDirectory(current: () => string): LookupFunction {
   };
 }
 
-describe('the TCP transport', () => {
+describe('TcpTransport', () => {
   afterEach(closeAll);
 
-  it('carries messages with what the sender told of itself', async () => {
+  it("delivers messages together with the sender's identity", async () => {
     const { one, two } = await twoTransports();
     one.append('node-2', 7);
     await eventually(() => two.messages.length === 1);
@@ -41,7 +41,7 @@ describe('the TCP transport', () => {
     expect(two.peers).toContainEqual(anIdentity('node-1'));
   });
 
-  it('keeps the order, in many records and with large frames among small ones', async () => {
+  it('preserves order across many records, with large frames among small ones', async () => {
     const { one, two } = await twoTransports();
     const indexes = Array.from({ length: 3000 }, (_, index) => index);
     for (const index of indexes) one.append('node-2', index, index % 500 === 0 ? 1_000_000 : 200);
@@ -50,7 +50,7 @@ describe('the TCP transport', () => {
     expect(one.transport.stats()).toMatchObject({ refused: {} });
   });
 
-  it('says that nobody is there', async () => {
+  it('reports a peer that is down as unreachable', async () => {
     const one = await aTransport('node-1');
     const gone = await aTransport('node-2');
     const { address } = gone;
@@ -69,7 +69,7 @@ describe('the TCP transport', () => {
   });
 
   it.each(['', 'node-2', 'node-2:http', ':7400', '[::1:7400', 'node-2:70000'])(
-    'takes the address "%s" for one where nobody is',
+    'treats the malformed address "%s" as unreachable',
     async (address) => {
       const one = await aTransport('node-1');
       one.transport.setPeers(new Map([['node-2', address]]));
@@ -81,7 +81,7 @@ describe('the TCP transport', () => {
     },
   );
 
-  it('connects again when a peer has been restarted, and tells what it could not send', async () => {
+  it('reconnects after a peer restarts, and reports what it could not send', async () => {
     const { one, two } = await twoTransports(quick);
     const { address } = two;
     const asked = one.transport.request('node-2', 'slow', Buffer.alloc(0), { timeoutMs: 10_000 });
@@ -101,21 +101,18 @@ describe('the TCP transport', () => {
   it.each([
     [0, [1.5, 3, 6, 12, 12, 12]],
     [0.5, [2.25, 4.5, 9, 18, 18, 18]],
-  ])(
-    'pauses longer after each attempt in vain, to a bound, and by chance not as long as others (%p)',
-    async (chance, pauses) => {
-      const limits = { backOffMinMs: 3, backOffMaxMs: 24 };
-      const timers = jest.spyOn(globalThis, 'setTimeout');
-      const paused = (): unknown[] => timers.mock.calls.flatMap(([, ms]) => (pauses.includes(ms ?? 0) ? [ms] : []));
-      const one = await aTransport('node-1', { limits, random: () => chance });
-      one.reach({ nodeId: 'node-2', address: '127.0.0.1:1' });
-      await eventually(() => paused().length >= pauses.length);
-      expect(paused().slice(0, pauses.length)).toEqual(pauses);
-      timers.mockRestore();
-    },
-  );
+  ])('backs off exponentially up to a limit, with jitter (%p)', async (chance, pauses) => {
+    const limits = { backOffMinMs: 3, backOffMaxMs: 24 };
+    const timers = jest.spyOn(globalThis, 'setTimeout');
+    const paused = (): unknown[] => timers.mock.calls.flatMap(([, ms]) => (pauses.includes(ms ?? 0) ? [ms] : []));
+    const one = await aTransport('node-1', { limits, random: () => chance });
+    one.reach({ nodeId: 'node-2', address: '127.0.0.1:1' });
+    await eventually(() => paused().length >= pauses.length);
+    expect(paused().slice(0, pauses.length)).toEqual(pauses);
+    timers.mockRestore();
+  });
 
-  it('resolves the name of a peer for each connection anew', async () => {
+  it("resolves a peer's name again for each connection", async () => {
     let current = '127.0.0.1';
     const limits = quick;
     const one = await aTransport('node-1', { limits, lookup: aDirectory(() => current) });
@@ -129,7 +126,7 @@ describe('the TCP transport', () => {
     await one.firstMessageTo(after);
   });
 
-  it('closes the connection to who is no peer any more, and goes to a new address', async () => {
+  it('disconnects from a removed peer, and connects to a new address', async () => {
     const { one, two } = await twoTransports(quick);
     one.transport.setPeers(new Map());
     one.append('node-2', 1);
@@ -140,7 +137,7 @@ describe('the TCP transport', () => {
     expect(two.messages).toEqual([]);
   });
 
-  it('closes the connections of a removed member and refuses it, and still answers a single request', async () => {
+  it('disconnects and rejects a removed member, but still answers single requests', async () => {
     const { one, two } = await twoTransports(quick);
     two.transport.setRemovedPeers(new Set([memberId('node-1', 'node-1-1')]));
     await eventually(() => (two.refused['removed'] ?? 0) > 0);
@@ -152,7 +149,7 @@ describe('the TCP transport', () => {
     await one.firstMessageTo(two);
   });
 
-  it('tells its new identity on new connections, and still answers what was asked on the old ones', async () => {
+  it('uses its new identity on new connections, and still answers requests on the old ones', async () => {
     const one = await aTransport('node-1', { limits: quick });
     const two = await aTransport('node-2', { identity: anIdentity('node-2', null), limits: quick });
     one.reach(two);
@@ -166,7 +163,7 @@ describe('the TCP transport', () => {
     expect(one.peers.at(-1)).toEqual(anIdentity('node-2'));
   });
 
-  it('connects again although its identity changed in the pause before the next attempt', async () => {
+  it('reconnects even if its identity changed during the backoff', async () => {
     const { one, two } = await twoTransports({ backOffMinMs: 300, backOffMaxMs: 300 });
     const { address } = two;
     await two.transport.close();
@@ -177,12 +174,13 @@ describe('the TCP transport', () => {
     await one.firstMessageTo(again);
   });
 
-  it('takes no messages on a connection that began before its identity changed, so it is made anew', async () => {
+  it('replaces a connection whose handshake started before its identity changed', async () => {
     const two = await aTransport('node-2', { identity: anIdentity('node-2', null) });
     let sent = 0;
     const tap = new Tap(two.address, (connection) => {
       connection.change = (chunk) => {
-        // The second chunk is the proof. The acceptor has sent its old identity, and still has to answer the proof.
+        // The second chunk is the proof. The acceptor has already sent its old identity but has not yet replied to the
+        // proof.
         if ((sent += 1) === 2) two.transport.setIdentity(anIdentity('node-2'));
         return chunk;
       };
@@ -193,9 +191,9 @@ describe('the TCP transport', () => {
     await one.firstMessageTo(two);
   });
 
-  it('sends no message to another incarnation than the one that shook hands', async () => {
+  it('sends no message to an incarnation other than the one in the handshake', async () => {
     const { one, two } = await twoTransports();
-    const to = memberId('node-2', 'an earlier life');
+    const to = memberId('node-2', 'an earlier incarnation');
     one.transport.send({ type: 'timeout-now', from: memberId('node-1', 'node-1-1'), to, term: 1 });
     await eventually(() => one.unreachable.includes('node-2'));
     one.append('node-2', 1);
@@ -203,7 +201,7 @@ describe('the TCP transport', () => {
     expect(two.indexes).toEqual([1]);
   });
 
-  it('drops what a full queue cannot hold, tells it, and delivers the rest in order', async () => {
+  it('drops and reports messages when the queue is full, and delivers the rest in order', async () => {
     const limits = { queueBytes: 64 << 10, queueFrames: 100, ...quick };
     const one = await aTransport('node-1', { limits });
     const two = await aTransport('node-2', { limits });
@@ -213,7 +211,7 @@ describe('the TCP transport', () => {
     const before = one.transport.stats().dropped;
     tap.connections[0]!.hold();
     let index = 0;
-    // The kernel buffers an unknown amount before the queue of the transport is full.
+    // The kernel buffers an unknown amount before the transport's queue starts to fill.
     while (one.transport.stats().dropped === before) {
       one.append('node-2', ++index, 10_000);
       if (index % 50 === 0) await new Promise((resolve) => setImmediate(resolve));
@@ -225,7 +223,7 @@ describe('the TCP transport', () => {
     expect(two.indexes).toEqual(Array.from({ length: index - 1 }, (_, n) => n + 1));
   });
 
-  it('does not let bulk requests hold up messages', async () => {
+  it('does not let bulk requests delay messages', async () => {
     const one = await aTransport('node-1');
     const two = await aTransport('node-2');
     const tap = closedAtTheEnd(await new Tap(two.address).open());
@@ -243,7 +241,7 @@ describe('the TCP transport', () => {
     expect(await large).toHaveLength('snapshot/chunk:'.length + (4 << 20));
   });
 
-  it('leaves nothing open behind when it closes, and ends what waits', async () => {
+  it('leaks no sockets or timers when it closes, and rejects pending requests', async () => {
     const sockets = () => process.getActiveResourcesInfo().filter((name) => name.startsWith('TCP')).length;
     await eventually(() => sockets() === 0);
     const timers = countOpenTimers();

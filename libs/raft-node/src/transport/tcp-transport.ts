@@ -23,25 +23,25 @@ import type { TransportLimits } from './transport-limits';
 import { DEFAULT_TRANSPORT_LIMITS } from './transport-limits';
 
 export interface TcpTransportOptions {
-  /** `host:port`. With port 0 the system chooses a free one, which `address` returns. */
+  /** The `host:port` to listen on. With port 0 the OS chooses a free port, which `address` returns. */
   readonly listen: string;
-  /** Cluster secrets. The first is used for outgoing connections; incoming ones may use any. */
+  /** The cluster secrets. Outbound connections use the first, and inbound connections may use any of them. */
   readonly secrets: readonly string[];
   readonly identity: PeerIdentity;
   readonly tls?: TransportTls;
   readonly limits?: Partial<TransportLimits>;
-  /** For the pauses between attempts: at least 0, less than 1. */
+  /** Returns a random number in [0, 1), for backoff jitter. */
   readonly random?: () => number;
   readonly log?: TransportLog;
-  /** Resolves host names, again for each connection. Default: `dns.lookup`. */
+  /** Resolves host names, once per connection. Defaults to `dns.lookup`. */
   readonly lookup?: LookupFunction;
   readonly versions?: ProtocolRange;
 }
 
-/** How long unsent data may take when the transport closes. */
+/** How long to wait for unsent data when the transport closes. */
 const CLOSING_MS = 500;
 
-/** The transport over TCP: see PROTOCOL.md. A node sends messages and requests only over connections that it opened. */
+/** The TCP transport; see PROTOCOL.md. A node sends messages and requests only over connections that it opened. */
 export class TcpTransport implements Transport {
   private readonly dialling: DiallingContext;
   private readonly listener: Listener;
@@ -72,7 +72,7 @@ export class TcpTransport implements Transport {
     this.peers = new PeerTable(this.dialling, random);
   }
 
-  /** The address at which this node listens, once `start` has resolved. */
+  /** The address that this node listens on. Available once `start` has resolved. */
   get address(): string {
     return this.listener.address;
   }
@@ -87,11 +87,11 @@ export class TcpTransport implements Transport {
     if (this.closing === null) this.peers.set(addresses);
   }
 
-  /** Members that were removed. Their connections are closed, and they may only open new ones for a single request. */
+  /** Sets the removed members. Their connections are closed, and they may open only single-request connections. */
   setRemovedPeers(members: ReadonlySet<MemberId>): void {
     this.removedPeers = members;
     for (const session of [...this.accepted]) {
-      if (session.lane !== 'once' && members.has(session.from)) session.end('it was removed from the cluster');
+      if (session.lane !== 'once' && members.has(session.from)) session.end('the peer was removed from the cluster');
     }
   }
 
@@ -103,10 +103,11 @@ export class TcpTransport implements Transport {
   }
 
   /**
-   * Replaces the certificates for new connections; open ones continue. Throws if the transport was made without TLS.
+   * Replaces the certificates for new connections. Open ones are unaffected. Throws if the transport was created
+   * without TLS.
    */
   setTls(tls: TransportTls): void {
-    if (this.tls === undefined) throw new TypeError('This transport was made without TLS.');
+    if (this.tls === undefined) throw new TypeError('This transport was created without TLS.');
     this.tls = tls;
     this.listener.setTls(tls);
   }
@@ -125,7 +126,7 @@ export class TcpTransport implements Transport {
     body: Uint8Array,
     { timeoutMs }: RequestOptions,
   ): Promise<{ readonly from: PeerIdentity; readonly body: Uint8Array }> {
-    if (this.closing !== null) throw new PeerError('unreachable', 'this node closes');
+    if (this.closing !== null) throw new PeerError('unreachable', 'this node is shutting down');
     const begin = performance.now();
     const attempt = new Dialling(this.dialling, { address, lane: 'once', expected: null });
     this.single.add(attempt);
@@ -144,21 +145,21 @@ export class TcpTransport implements Transport {
     return this.dialling.counters.stats();
   }
 
-  /** Sends what is still waiting, but closes soon even if a peer does not read it. */
+  /** Flushes queued data, but closes within a short grace period even if a peer does not read it. */
   close(): Promise<void> {
     return (this.closing ??= this.closeAll());
   }
 
   private async closeAll(): Promise<void> {
     this.peers.close();
-    for (const session of [...this.accepted]) session.end('this node closes');
+    for (const session of [...this.accepted]) session.end('this node is shutting down');
     for (const attempt of this.single) attempt.abort();
     await Promise.all([this.listener.close(), this.sockets.waitUntilClosed(CLOSING_MS)]);
   }
 
   private accept(socket: FrameSocket, agreement: Agreement): void {
     const { handlers, closing } = this;
-    if (handlers === null || closing !== null) return socket.destroy('this node closes');
+    if (handlers === null || closing !== null) return socket.destroy('this node is shutting down');
     const { limits, counters } = this.dialling;
     const session: AcceptedSession = new AcceptedSession(socket, agreement, limits, counters, handlers, () =>
       this.accepted.delete(session),
@@ -166,7 +167,7 @@ export class TcpTransport implements Transport {
     this.accepted.add(session);
     handlers.onPeer(agreement.peer);
     this.peers.wake(agreement.peer.nodeId);
-    // The node's identity changed during the handshake, so the peer knows the old one.
+    // This node's identity changed during the handshake, so the peer has the old one.
     if (agreement.own !== this.identity) session.retire();
   }
 }

@@ -3,7 +3,7 @@ import type { TransportStats } from './transport';
 
 export type TransportLog = (level: 'info' | 'warn', text: string) => void;
 
-/** What happened since the start, and the log lines about it. */
+/** Transport statistics since startup, and the related log messages. */
 export class TransportCounters {
   connections = 0;
   framesSent = 0;
@@ -15,7 +15,9 @@ export class TransportCounters {
 
   constructor(readonly log: TransportLog) {}
 
-  /** Logs the 1st, 2nd, 4th, 8th ... refusal for the same reason, so that repeated attempts cannot fill a disk. */
+  /**
+   * Logs only the 1st, 2nd, 4th, 8th, ... rejection for each reason, so that repeated attempts cannot fill the disk.
+   */
   refuse({ reason, message }: Refusal, peer: string): void {
     const count = (this.refused.get(reason) ?? 0) + 1;
     this.refused.set(reason, count);

@@ -1,20 +1,20 @@
-/** Limits for the peers and for this node itself. Times are in milliseconds. */
+/** Limits that apply to peers and to this node. Times are in milliseconds. */
 export interface TransportLimits {
-  /** The largest message, request or answer. */
+  /** The maximum size of a message, request or response. */
   readonly frameBytes: number;
-  /** The most data that may wait on one connection. Beyond it, messages are dropped. */
+  /** The maximum data queued on one connection. Further messages are dropped. */
   readonly queueBytes: number;
   readonly queueFrames: number;
-  /** The most unanswered requests on one connection. */
+  /** The maximum number of unanswered requests on one connection. */
   readonly requestsInFlight: number;
-  /** The most incoming connections before the end of their handshake. */
+  /** The maximum number of inbound connections that have not completed their handshake. */
   readonly unauthenticated: number;
-  /** From the first packet to the end of the handshake. */
+  /** The timeout from the first packet to the end of the handshake. */
   readonly handshakeMs: number;
   readonly pingMs: number;
-  /** A connection without any traffic for this long counts as dead. */
+  /** A connection with no traffic for this long is considered dead. */
   readonly silenceMs: number;
-  /** A bulk connection that nobody uses is closed after this. */
+  /** An unused bulk connection is closed after this long. */
   readonly idleMs: number;
   readonly backOffMinMs: number;
   readonly backOffMaxMs: number;
@@ -34,5 +34,7 @@ export const DEFAULT_TRANSPORT_LIMITS: TransportLimits = {
   backOffMaxMs: 2000,
 };
 
-/** The largest frame of a handshake: a peer cannot make this node hold more before it has proved the secret. */
+/**
+ * The maximum frame size during a handshake, which bounds how much an unauthenticated peer can make this node buffer.
+ */
 export const HANDSHAKE_FRAME_BYTES = 4096;

@@ -1,35 +1,39 @@
 import type { Message } from '@config-guardian/raft';
 
-/** The identity of a peer, as proved in the handshake. */
+/** A peer's identity, as authenticated by the handshake. */
 export interface PeerIdentity {
   readonly nodeId: string;
   readonly incarnation: string;
-  /** Null as long as the node belongs to no cluster. */
+  /** Null until the node belongs to a cluster. */
   readonly clusterId: string | null;
-  /** `host:port` at which this node listens for its peers. */
+  /** The `host:port` on which the node listens for peers. */
   readonly raftAddress: string;
-  /** URL of its HTTP API. */
+  /** The URL of the node's HTTP API. */
   readonly apiAddress: string;
-  /** The release of its build, for display. */
+  /** The node's release, for display. */
   readonly version: string;
-  /** The newest cluster version that its build can run. */
+  /** The highest cluster version that the node's build supports. */
   readonly clusterVersion: number;
 }
 
 export interface TransportHandlers {
-  /** Receives a message from a node of the same cluster. Its format is valid, but its sender may be no member. */
+  /**
+   * Receives a message from a node of the same cluster. The message is well formed, but its sender may not be a member.
+   */
   onMessage(message: Message, from: PeerIdentity): void;
-  /** Answers a request. The sender of the request gets a rejection as a PeerError with the same code and message. */
+  /** Handles a request. If this rejects, the sender receives a PeerError with the same code and message. */
   onRequest(method: string, body: Uint8Array, from: PeerIdentity): Promise<Uint8Array>;
-  /** Called when messages to this node were dropped, or when the connection for them broke or could not be opened. */
+  /**
+   * Called when messages to the given node were dropped, or when the connection for them broke or could not be opened.
+   */
   onUnreachable(nodeId: string): void;
   /** Called after each handshake with a peer, whichever side connected. */
   onPeer(peer: PeerIdentity): void;
-  /** Called when this node has refused a call because it came from a member of another cluster with the same secret. */
+  /** Called when this node rejects a connection from a member of another cluster that has the same secret. */
   onForeigner?(peer: PeerIdentity): void;
 }
 
-/** `bulk` has its own connection, so that large data does not delay appends and heartbeats. */
+/** `bulk` has its own connection, so that large transfers do not delay appends and heartbeats. */
 export type Lane = 'messages' | 'bulk';
 
 export interface RequestOptions {
@@ -37,10 +41,10 @@ export interface RequestOptions {
   readonly lane?: Lane;
 }
 
-/** Why a request has no answer. Only `unreachable` guarantees that the other side has not seen it. */
+/** Why a request got no response. Only `unreachable` guarantees that the peer did not see it. */
 export type PeerErrorCode = 'unreachable' | 'timeout' | 'disconnected' | 'refused';
 
-/** Counted since the start of the process. */
+/** Counters since the process started. */
 export interface TransportStats {
   readonly connections: number;
   readonly framesSent: number;
@@ -52,19 +56,21 @@ export interface TransportStats {
   readonly refused: Readonly<Record<string, number>>;
 }
 
-/** The connections between nodes. Messages may be lost, repeated or reordered, but they are never altered. */
+/** The connections between nodes. Messages may be lost, duplicated or reordered, but are never altered. */
 export interface Transport {
-  /** Listens; resolves when peers can connect. */
+  /** Starts listening. Resolves when peers can connect. */
   start(handlers: TransportHandlers): Promise<void>;
-  /** Sets the addresses of the other nodes: `host:port` by node id. Connections to all others are closed. */
+  /** Sets the other nodes' `host:port` addresses by node ID, and closes connections to any node that is not listed. */
   setPeers(addresses: ReadonlyMap<string, string>): void;
-  /** Changes the identity of this node. Connections with the old one are replaced. */
+  /** Changes this node's identity. Connections that use the old one are replaced. */
   setIdentity(identity: PeerIdentity): void;
-  /** Does not wait for an answer. A message that cannot be sent now is dropped, and `onUnreachable` is called. */
+  /** Sends a message without waiting. If it cannot be sent now, it is dropped and `onUnreachable` is called. */
   send(message: Message): void;
   /** Rejects with a PeerError. */
   request(nodeId: string, method: string, body: Uint8Array, options: RequestOptions): Promise<Uint8Array>;
-  /** Sends a request to an address whose node is unknown, over a connection of its own: to form or join a cluster. */
+  /**
+   * Sends a request over a dedicated connection to an address whose node is unknown. Used to form or join a cluster.
+   */
   requestAt(
     address: string,
     method: string,

@@ -1,6 +1,6 @@
 import { Refusal } from './refusal';
 
-/** A safe integer as a base-128 number, low digits first, takes at most this many bytes. */
+/** The maximum size of a safe integer encoded as a little-endian base-128 varint. */
 export const COUNT_BYTES = 8;
 
 export function writeCount(out: Uint8Array, at: number, value: number): number {
@@ -13,7 +13,7 @@ export function writeCount(out: Uint8Array, at: number, value: number): number {
   return at;
 }
 
-/** The most bytes that `writeText` needs: UTF-8 has up to three for each UTF-16 unit. */
+/** An upper bound on the bytes that `writeText` needs. UTF-8 uses up to three bytes per UTF-16 code unit. */
 export function textBound(text: string): number {
   return COUNT_BYTES + text.length * 3;
 }
@@ -23,7 +23,7 @@ export function writeText(out: Buffer, at: number, text: string): number {
   return start + out.write(text, start);
 }
 
-/** Reads data from a peer. Throws a Refusal if it is malformed. */
+/** Reads data from a peer. Throws a ConnectionRejection if it is malformed. */
 export class WireReader {
   private at = 0;
 
@@ -46,10 +46,13 @@ export class WireReader {
       }
       digit *= 0x80;
     }
-    throw new Refusal('malformed', 'a number is beyond the safe integers');
+    throw new Refusal('malformed', 'a number exceeds the safe integer range');
   }
 
-  /** The number of items that follow. Each has at least one byte, so more than the remaining bytes are refused. */
+  /**
+   * Reads the number of items that follow. Each takes at least one byte, so a count above the remaining bytes is
+   * rejected.
+   */
   amount(): number {
     const amount = this.count();
     this.need(amount);
@@ -73,10 +76,11 @@ export class WireReader {
   }
 
   end(): void {
-    if (this.at !== this.from.length) throw new Refusal('malformed', `${this.from.length - this.at} bytes too many`);
+    if (this.at !== this.from.length)
+      throw new Refusal('malformed', `${this.from.length - this.at} unexpected trailing bytes`);
   }
 
   private need(count: number): void {
-    if (count > this.from.length - this.at) throw new Refusal('malformed', 'a field is cut short');
+    if (count > this.from.length - this.at) throw new Refusal('malformed', 'a field is truncated');
   }
 }

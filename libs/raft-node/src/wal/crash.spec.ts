@@ -10,26 +10,27 @@ import { WriteAheadLog } from './write-ahead-log';
 
 const SEEDS = cases(50);
 
-describe('a log whose machine crashes at random', () => {
-  it('recovers everything that was synced, and a prefix of what was under way', () => {
+describe('WriteAheadLog under random crashes', () => {
+  it('recovers everything that was synced, plus a prefix of the unsynced writes', () => {
     const runs = Array.from({ length: SEEDS }, (_, seed) => crashRun(seed, 200));
     expect(runs.flatMap(({ violation }) => violation ?? [])).toEqual([]);
-    // The runs prove nothing unless the disk has lost writes and left incomplete ones.
+    // The runs prove nothing unless the disk actually lost writes and left torn ones.
     expect(runs.reduce((sum, { crashes }) => sum + crashes, 0)).toBeGreaterThan(SEEDS * 5);
     expect(runs.reduce((sum, { tornTails }) => sum + tornTails, 0)).toBeGreaterThan(SEEDS / 5);
   });
 
-  it('loses acknowledged entries as soon as syncs do nothing, and the same run tells so', () => {
+  it('detects lost acknowledged entries when syncs are disabled', () => {
     const runs = Array.from({ length: 60 }, (_, seed) => crashRun(seed, 200, true));
     const violations = runs.flatMap(({ violation }) => violation ?? []);
     expect(violations).toHaveLength(60);
-    // If later writes survive a lost one, the log refuses to start. If only the last are lost, it starts without them.
+    // If later writes survive a lost one, the log refuses to open. If only the last writes are lost, it opens without
+    // them.
     expect(
       violations.filter((text) => /the last entry is \d+, not \d+|term or vote differ/.test(text)).length,
     ).toBeGreaterThan(3);
   });
 
-  it('never starts with other entries than those written when a bit has flipped', () => {
+  it('never opens with altered entries after a bit flip', () => {
     const outcomes = { refused: 0, cutAtEnd: 0, unused: 0 };
     for (let seed = 0; seed < 300; seed += 1) {
       const random = seededRandom(seed);
@@ -60,7 +61,7 @@ describe('a log whose machine crashes at random', () => {
     expect(outcomes.cutAtEnd).toBeLessThanOrEqual(3);
   });
 
-  it('starts after a crash between two removals, when an overwrite had set the log back below the older segments', () => {
+  it('opens after a crash during compaction, when an overwrite had truncated the log below older segments', () => {
     for (let operations = 0; operations < 4; operations += 1) {
       const disk = new SimulatedDisk({ seed: operations });
       const log = WriteAheadLog.create(disk, DIRECTORY, IDENTITY, SMALL);
@@ -84,7 +85,7 @@ describe('a log whose machine crashes at random', () => {
     }
   });
 
-  it('starts after a crash between two removals, when an installed snapshot had emptied the log below them', () => {
+  it('opens after a crash during compaction, when a snapshot had emptied the log below older segments', () => {
     for (let operations = 0; operations < 4; operations += 1) {
       const disk = new SimulatedDisk({ seed: operations });
       const log = WriteAheadLog.create(disk, DIRECTORY, IDENTITY, { ...SMALL, segmentBytes: 1024 });
@@ -106,7 +107,7 @@ describe('a log whose machine crashes at random', () => {
     }
   });
 
-  it('makes the name of a new segment durable at the start, when a kill came before that', () => {
+  it("makes a new segment's directory entry durable on open if the process was killed first", () => {
     for (let seed = 0; seed < 60; seed += 1) {
       const disk = new SimulatedDisk({ seed });
       const log = WriteAheadLog.create(disk, DIRECTORY, IDENTITY, SMALL);
@@ -124,7 +125,7 @@ describe('a log whose machine crashes at random', () => {
     }
   });
 
-  it('finds nothing but a log in its directory after a crash while it was begun', () => {
+  it('leaves no stray files after a crash while the log was being created', () => {
     for (let operations = 0; operations < 7; operations += 1) {
       for (let seed = 0; seed < 10; seed += 1) {
         const disk = new SimulatedDisk({ seed });

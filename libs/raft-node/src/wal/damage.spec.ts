@@ -26,7 +26,7 @@ function frameOffsets(bytes: Buffer): number[] {
   return offsets;
 }
 
-/** Three batches of one entry each, 600 bytes, so that every frame spans at least two sectors. */
+/** Three batches of one 600-byte entry each, so that every frame spans at least two sectors. */
 function aLogOfThree(): SimulatedWorld & { offsets: number[]; end: number } {
   const world = aSimulatedLog();
   for (const index of [1, 2, 3]) {
@@ -39,8 +39,8 @@ function aLogOfThree(): SimulatedWorld & { offsets: number[]; end: number } {
   return { ...world, offsets, end: typeof last === 'object' ? last.end : 0 };
 }
 
-describe('a damaged log', () => {
-  it('is cut where its last batch was torn, and goes on from there', () => {
+describe('a corrupt log', () => {
+  it('is truncated at a torn last batch, and accepts writes from there', () => {
     const world = aLogOfThree();
     overwrite(world, world.end - 200, Buffer.alloc(200));
     const torn = world.reopen();
@@ -57,7 +57,7 @@ describe('a damaged log', () => {
     expect(plain(world.reopen().entries(3, 3))).toEqual(plain([anEntry(3, 2, 'short')]));
   });
 
-  it('is cut where the sector with the header of its last batch was never written', () => {
+  it("is truncated if the sector with the last batch's header was never written", () => {
     const world = aLogOfThree();
     overwrite(
       world,
@@ -79,7 +79,7 @@ describe('a damaged log', () => {
     ['an index', FRAME_HEADER + 8],
     ['a term', FRAME_HEADER + 16],
     ['the data', FRAME_HEADER + 300],
-  ])('refuses to start when one bit of %s is wrong, in any frame', (_name, at) => {
+  ])('refuses to open if one bit of %s is wrong in any frame', (_name, at) => {
     for (const frame of [0, 1, 2, 3]) {
       const world = aLogOfThree();
       world.disk.flipBit(FIRST, (world.offsets[frame]! + at) * 8 + 3);
@@ -87,15 +87,15 @@ describe('a damaged log', () => {
     }
   });
 
-  it('names the file and the offset, and says what to do', () => {
+  it('reports the file and offset, and says what to do', () => {
     const world = aLogOfThree();
     world.disk.flipBit(FIRST, (world.offsets[2]! + 100) * 8);
-    const text = `${FIRST} at byte ${world.offsets[2]}: the frame is bad and a good one follows at byte ${world.offsets[3]}`;
+    const text = `${FIRST} at byte ${world.offsets[2]}: the frame is invalid but a valid one follows at byte ${world.offsets[3]}`;
     expect(() => world.reopen()).toThrow(text);
-    expect(() => world.reopen()).toThrow(/join again under a new node id.*restore DATA_DIR and the database together/);
+    expect(() => world.reopen()).toThrow(/rejoin with a new node ID.*restore DATA_DIR and the database together/);
   });
 
-  it('refuses a torn frame before the last one, however it was torn', () => {
+  it('rejects a torn frame that is not the last one', () => {
     for (const frame of [1, 2]) {
       const world = aLogOfThree();
       overwrite(world, world.offsets[frame]! + 100, Buffer.alloc(300));
@@ -103,15 +103,15 @@ describe('a damaged log', () => {
     }
   });
 
-  it('refuses a frame that reads as if it had never been written, when a good one follows', () => {
+  it('rejects a zeroed frame that is followed by a valid one', () => {
     for (const frame of [1, 2]) {
       const world = aLogOfThree();
       overwrite(world, world.offsets[frame]!, Buffer.alloc(world.offsets[frame + 1]! - world.offsets[frame]!));
-      expect(() => world.reopen()).toThrow(/a good one follows/);
+      expect(() => world.reopen()).toThrow(/a valid one follows/);
     }
   });
 
-  it('refuses a file that was cut inside a frame, and says so', () => {
+  it('rejects a file that is truncated inside a frame', () => {
     const world = aLogOfThree();
     const cut = bytesOf(world).subarray(0, world.end - 64);
     world.disk.remove(FIRST);
@@ -122,16 +122,16 @@ describe('a damaged log', () => {
     expect(() => world.reopen()).toThrow(/the file ends inside a frame/);
   });
 
-  it('notices frames that changed places, are missing in the middle, or come from another log', () => {
+  it('detects frames that are swapped, missing from the middle, or from another log', () => {
     const swapped = aLogOfThree();
     const bytes = bytesOf(swapped);
     const [, one, two, three] = swapped.offsets as [number, number, number, number];
     overwrite(swapped, one, Buffer.concat([bytes.subarray(two, three), bytes.subarray(one, two)]));
-    expect(() => swapped.reopen()).toThrow('frames are missing, swapped or of another log');
+    expect(() => swapped.reopen()).toThrow('frames are missing, out of order or from another log');
 
     const missing = aLogOfThree();
     overwrite(missing, one, Buffer.concat([bytes.subarray(two, missing.end), Buffer.alloc(two - one)]));
-    expect(() => missing.reopen()).toThrow('frames are missing, swapped or of another log');
+    expect(() => missing.reopen()).toThrow('frames are missing, out of order or from another log');
 
     const foreign = aSimulatedLog();
     foreign.log.append([], { term: 9, vote: 'node-9' });
@@ -143,10 +143,10 @@ describe('a damaged log', () => {
     const offsets = frameOffsets(other);
     const mixed = aLogOfThree();
     overwrite(mixed, two, other.subarray(offsets[2]!, offsets[2]! + three - two));
-    expect(() => mixed.reopen()).toThrow('frames are missing, swapped or of another log');
+    expect(() => mixed.reopen()).toThrow('frames are missing, out of order or from another log');
   });
 
-  describe('of several segments', () => {
+  describe('with several segments', () => {
     function aLongLog(): SimulatedWorld {
       const world = aSimulatedLog();
       for (const entry of entriesFrom(1, 200)) {
@@ -156,7 +156,7 @@ describe('a damaged log', () => {
       return world;
     }
 
-    it('refuses to start when the end of an earlier segment is gone, or its last frame torn', () => {
+    it("refuses to open if an earlier segment's tail is missing or torn", () => {
       for (const wipe of [1, 40]) {
         const world = aLongLog();
         const offsets = frameOffsets(bytesOf(world));
@@ -168,7 +168,7 @@ describe('a damaged log', () => {
       expect(() => world.reopen()).toThrow(/a later segment follows/);
     });
 
-    it('refuses to start when a segment is missing, renamed or has no header', () => {
+    it('refuses to open if a segment is missing, renamed or has no header', () => {
       const missing = aLongLog();
       missing.disk.remove(segmentPath(DIRECTORY, 2));
       expect(() => missing.reopen()).toThrow(/0002\.wal at byte 0: the file is missing/);
@@ -182,7 +182,7 @@ describe('a damaged log', () => {
       expect(() => headless.reopen()).toThrow(/its header is unreadable/);
     });
 
-    it('does not hand out an entry that no longer reads as it was written', () => {
+    it('does not return an entry that was corrupted after opening', () => {
       const world = aLongLog();
       world.disk.flipBit(FIRST, (frameOffsets(bytesOf(world))[5]! + FRAME_HEADER + 30) * 8);
       expect(() => [...world.log.entries(1, 200)]).toThrow(LogDamaged);
@@ -190,18 +190,18 @@ describe('a damaged log', () => {
   });
 });
 
-describe('a disk that fails', () => {
+describe('a failing disk', () => {
   it.each([
     ['sync', 'EIO'],
     ['write', 'EIO'],
     ['write', 'ENOSPC'],
-  ] as const)('poisons the log when a %s ends in %s: nothing is taken or synced again', (call, code) => {
+  ] as const)('poisons the log when a %s fails with %s, so that nothing more is written or synced', (call, code) => {
     const world = aSimulatedLog();
     world.log.append(entriesFrom(1, 3));
     world.log.sync();
     world.log.append(entriesFrom(4, 3));
     world.disk.failNext(call, code);
-    expect(() => world.log.sync()).toThrow(code === 'ENOSPC' ? /ENOSPC.*Make room in DATA_DIR/ : /EIO[^.]*$/);
+    expect(() => world.log.sync()).toThrow(code === 'ENOSPC' ? /ENOSPC.*Free up space in DATA_DIR/ : /EIO[^.]*$/);
     const { syncs, writes } = world.disk;
     expect(() => world.log.sync()).toThrow(LogPoisoned);
     expect(() => world.log.append([anEntry(4)])).toThrow(LogPoisoned);
@@ -210,7 +210,7 @@ describe('a disk that fails', () => {
     expect(world.log.lastIndex).toBe(3);
   });
 
-  it('poisons the log when the disk has no room for another segment, and loses nothing acknowledged', () => {
+  it('poisons the log when there is no space for another segment, and loses nothing acknowledged', () => {
     const disk = new SimulatedDisk({ seed: 1, capacity: 3 * SMALL.segmentBytes });
     const log = WriteAheadLog.create(disk, DIRECTORY, IDENTITY, SMALL);
     const fill = (): void => {
@@ -227,7 +227,7 @@ describe('a disk that fails', () => {
     expect(plain(again.entries(1, lastIndex))).toEqual(plain(entriesFrom(1, lastIndex)));
   });
 
-  it('makes durable at the start what a failed sync may have left in the page cache alone', () => {
+  it('syncs on open whatever a failed sync left only in the page cache', () => {
     let survived = 0;
     for (let seed = 0; seed < 40; seed += 1) {
       const world = aSimulatedLog(seed);

@@ -1,13 +1,13 @@
 import { crc32c } from '../crc32c';
 
 /**
- * A frame is one batch: what was made durable by one sync. 32 bytes of header, little-endian, then the payload, padded
- * with zeroes to a multiple of 8:
+ * A frame holds one batch, which is what one sync made durable. A 32-byte little-endian header precedes the payload,
+ * which is padded with zeroes to a multiple of 8:
  *
- *   0 magic u32 | 4 payload length u32 | 8 batch number u64 | 16 header checksum of the frame before u32 (the chain)
+ *   0 magic u32 | 4 payload length u32 | 8 batch number u64 | 16 previous frame's header checksum u32 (the chain)
  *   20 payload checksum u32 (with its padding) | 24 kind u8, three zero bytes | 28 checksum of bytes 0-27 u32
  *
- * The header has its own checksum, which tells a damaged length from a frame whose end was never written.
+ * The header has its own checksum, which distinguishes a corrupt length from a frame whose end was never written.
  */
 export type FrameKind = 'batch' | 'segment';
 
@@ -15,7 +15,7 @@ export interface Frame {
   readonly kind: FrameKind;
   readonly batch: number;
   readonly previous: number;
-  /** The checksum of this frame's header, which the next frame carries as `previous`. */
+  /** The checksum of this frame's header, which the next frame stores as `previous`. */
   readonly checksum: number;
   readonly offset: number;
   readonly end: number;
@@ -24,7 +24,7 @@ export interface Frame {
 
 export const FRAME_HEADER = 32;
 export const MAX_PAYLOAD_BYTES = 64 << 20;
-/** 0xFF and 0xFE occur in no UTF-8 text, so no JSON in a payload can look like a frame. */
+/** 0xFF and 0xFE never occur in UTF-8, so JSON in a payload cannot be mistaken for a frame. */
 const MAGIC = 0xfe4743ff;
 const SECTOR = 512;
 
@@ -35,7 +35,7 @@ export function frameSize(payloadBytes: number): number {
 export function encodeFrame(kind: FrameKind, batch: number, previous: number, parts: readonly Uint8Array[]): Buffer {
   const length = parts.reduce((sum, part) => sum + part.byteLength, 0);
   if (length > MAX_PAYLOAD_BYTES)
-    throw new RangeError(`A batch of ${length} bytes is larger than a frame may be (${MAX_PAYLOAD_BYTES}).`);
+    throw new RangeError(`A batch of ${length} bytes exceeds the maximum frame size (${MAX_PAYLOAD_BYTES}).`);
   const out = Buffer.allocUnsafe(frameSize(length));
   let at = FRAME_HEADER;
   for (const part of parts) {
@@ -58,13 +58,16 @@ export function checksumOf(frame: Buffer): number {
   return frame.readUInt32LE(28);
 }
 
-/** Returns the frame at `offset`, or why it cannot be read. `harmed`: its header is valid, but its payload is not. */
-export function readFrame(bytes: Buffer, offset: number): Frame | 'no-header' | 'harmed' {
+/**
+ * Returns the frame at `offset`, or why it cannot be read. `bad-payload` means that the header is valid but the payload
+ * is not.
+ */
+export function readFrame(bytes: Buffer, offset: number): Frame | 'no-header' | 'bad-payload' {
   const end = headerEnd(bytes, offset);
   if (end === undefined) return 'no-header';
   const length = bytes.readUInt32LE(offset + 4);
   const from = offset + FRAME_HEADER;
-  if (end > bytes.length || bytes.readUInt32LE(offset + 20) !== crc32c(bytes, from, end)) return 'harmed';
+  if (end > bytes.length || bytes.readUInt32LE(offset + 20) !== crc32c(bytes, from, end)) return 'bad-payload';
   return {
     kind: bytes.readUInt32LE(offset + 24) === 0 ? 'batch' : 'segment',
     batch: bytes.readUInt32LE(offset + 8) + bytes.readUInt32LE(offset + 12) * 2 ** 32,
@@ -90,24 +93,24 @@ export type Tail =
   | { readonly kind: 'damaged'; readonly reason: string };
 
 /**
- * Examines what follows the last valid frame. A torn batch is one whose sync never returned: nothing was written after
- * it, and at least one of its 512-byte sectors still has the zeroes with which the file was created. Anything else was
- * synced once, so it must have been damaged since.
+ * Classifies what follows the last valid frame. A torn batch is one whose sync never returned: nothing was written
+ * after it, and at least one of its 512-byte sectors still holds the zeroes that the file was created with. Anything
+ * else was synced at some point, so it must have been corrupted since.
  */
 export function classifyTail(bytes: Buffer, offset: number): Tail {
   const end = lastNonZero(bytes, offset);
   if (end === offset) return { kind: 'clean' };
   for (let at = offset; at + FRAME_HEADER <= end; at += 8) {
     if (typeof readFrame(bytes, at) === 'object')
-      return { kind: 'damaged', reason: `the frame is bad and a good one follows at byte ${at}` };
+      return { kind: 'damaged', reason: `the frame is invalid but a valid one follows at byte ${at}` };
   }
   const frameEnd = headerEnd(bytes, offset);
   if (frameEnd !== undefined && end > frameEnd)
-    return { kind: 'damaged', reason: 'the frame is bad and more was written after it' };
+    return { kind: 'damaged', reason: 'the frame is invalid but more data was written after it' };
   const limit = Math.min(frameEnd ?? offset + FRAME_HEADER, bytes.length);
   if (hasEmptySector(bytes, offset, limit)) return { kind: 'torn', end };
   const isCut = frameEnd !== undefined && frameEnd > bytes.length;
-  const whole = 'the frame was written whole and its checksum does not fit';
+  const whole = 'the frame is complete but its checksum does not match';
   return { kind: 'damaged', reason: isCut ? 'the file ends inside a frame' : whole };
 }
 
@@ -119,7 +122,7 @@ function hasEmptySector(bytes: Buffer, from: number, to: number): boolean {
   return false;
 }
 
-/** The end of the last non-zero byte at or after `from`, or `from` if there is none. */
+/** Returns the offset after the last non-zero byte at or after `from`, or `from` if there is none. */
 function lastNonZero(bytes: Buffer, from: number): number {
   let end = bytes.length;
   while (end - 4096 >= from && ZEROES.equals(bytes.subarray(end - 4096, end))) end -= 4096;

@@ -5,8 +5,11 @@ import type { LogRecord } from './record';
 import { decodeRecords, encodeRecord, MalformedRecord } from './record-codec';
 import { WriteAheadLog } from './write-ahead-log';
 
-/** Logs of every released version have to open for ever: a change here needs a new format version, not a new expectation. */
-describe('the frozen format of the log', () => {
+/**
+ * Logs from every released version must open forever. If this test fails, add a format version; do not change the
+ * expectation.
+ */
+describe('the frozen WAL format', () => {
   const records: readonly [LogRecord, string][] = [
     [{ type: 'entry', ...anEntry(5, 3, 'hi') }, '1200000001010000050000000000000003000000000000006869'],
     [
@@ -30,14 +33,14 @@ describe('the frozen format of the log', () => {
     ],
   ];
 
-  it.each(records)('encodes %j so', (record, hex) => {
+  it.each(records)('encodes %j to the expected bytes', (record, hex) => {
     const bytes = encodeRecord(record);
     expect(bytes.toString('hex')).toBe(hex);
     const [decoded] = [...decodeRecords(bytes)];
     expect(encodeRecord(decoded!).toString('hex')).toBe(hex);
   });
 
-  it('encodes a frame so', () => {
+  it('encodes a frame to the expected bytes', () => {
     const frame = encodeFrame('batch', 2 ** 32 + 1, 0x11223344, [Buffer.from('payload')]);
     expect(frame.toString('hex')).toBe(
       'ff4347fe0700000001000000010000004433221135e4112300000000435673cf7061796c6f616400',
@@ -51,7 +54,7 @@ describe('the frozen format of the log', () => {
     });
   });
 
-  it('begins a segment file so', () => {
+  it('starts a segment file with the expected bytes', () => {
     const disk = new SimulatedDisk({ seed: 1 });
     const log = WriteAheadLog.create(disk, DIRECTORY, IDENTITY, SMALL);
     log.append([anEntry(1, 1, 'first')], { term: 1, vote: 'node-1' });
@@ -65,20 +68,20 @@ describe('the frozen format of the log', () => {
   });
 
   it.each([
-    ['a record cut short', Buffer.from([9, 0, 0, 0])],
+    ['a truncated record', Buffer.from([9, 0, 0, 0])],
     ['a record longer than its frame', Buffer.from([9, 0, 0, 0, 2, 0, 0, 0, 1])],
     ['an unknown record', Buffer.from([0, 0, 0, 0, 99, 0, 0, 0])],
     ['an unknown entry kind', Buffer.concat([Buffer.from([16, 0, 0, 0, 1, 9, 0, 0]), Buffer.alloc(16, 1)])],
     [
-      'a term beyond the safe integers',
+      'a term above the safe integer range',
       Buffer.concat([Buffer.from([16, 0, 0, 0, 1, 1, 0, 0]), Buffer.alloc(16, 0xff)]),
     ],
     ['index zero', Buffer.concat([Buffer.from([16, 0, 0, 0, 1, 1, 0, 0]), Buffer.alloc(16)])],
     [
-      'a text longer than its record',
+      'a string longer than its record',
       Buffer.concat([Buffer.from([20, 0, 0, 0, 2, 0, 0, 0]), Buffer.alloc(16), Buffer.from([9, 0, 0, 0])]),
     ],
-  ])('does not decode %s', (_name, bytes) => {
+  ])('rejects %s', (_name, bytes) => {
     expect(() => [...decodeRecords(bytes)]).toThrow(MalformedRecord);
   });
 });

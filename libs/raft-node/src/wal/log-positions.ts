@@ -1,28 +1,31 @@
 import type { Segment } from './segment';
 
-/** Where a frame lies. */
+/** The location of a frame. */
 export interface Place {
   readonly segment: Segment;
   readonly start: number;
   readonly end: number;
 }
 
-/** Consecutive entries that lie in consecutive frames of one segment. */
+/** Consecutive entries stored in consecutive frames of one segment. */
 export interface Extent {
   readonly segment: Segment;
   readonly start: number;
   end: number;
   firstIndex: number;
   lastIndex: number;
-  /** True after later entries were overwritten. It must not grow then, because they still follow on the disk. */
+  /**
+   * True once later entries have been overwritten. The extent must not grow then, because those entries still follow it
+   * on disk.
+   */
   closed: boolean;
 }
 
 const EXTENT_BYTES = 64 << 10;
 
 /**
- * Knows which entries the log has, where they are and which terms they have, in a few bytes for each 64 KiB of log.
- * Writing an index again replaces its entry and removes all entries after it.
+ * An in-memory index of the log's entries, their locations and their terms, using a few bytes per 64 KiB of log.
+ * Writing an existing index replaces that entry and removes all entries after it.
  */
 export class LogPositions {
   private extents: Extent[] = [];
@@ -39,7 +42,10 @@ export class LogPositions {
     this.lastIndex = firstIndex - 1;
   }
 
-  /** The term of an entry, or of the one before the first; undefined for any other index. */
+  /**
+   * Returns the term of an entry in the log, or of the one just before the first. Returns undefined for any other
+   * index.
+   */
   termAt(index: number): number | undefined {
     if (index === this.firstIndex - 1) return this.previousTerm;
     if (index < this.firstIndex || index > this.lastIndex) return undefined;
@@ -56,8 +62,8 @@ export class LogPositions {
     if (index > this.lastIndex + 1) throw new RangeError(`entry ${index} follows entry ${this.lastIndex}`);
     if (index <= this.lastIndex) this.truncateFrom(index);
     if (index < this.firstIndex) {
-      // Only during recovery: an old overwrite begins among entries that have been released since. Of these, only the
-      // term of the last one is still needed.
+      // Happens only during recovery, when an old overwrite starts among entries that have since been compacted. Only
+      // the term of the last of those is still needed.
       if (index === this.firstIndex - 1) this.previousTerm = term;
       return;
     }
@@ -88,7 +94,7 @@ export class LogPositions {
     this.lastIndex = Math.max(Math.min(this.lastIndex, index - 1), this.firstIndex - 1);
   }
 
-  /** Forgets all entries before `index`, which must be at most one beyond the last entry. */
+  /** Drops all entries before `index`, which must be at most one past the last entry. */
   dropBefore(index: number): void {
     if (index <= this.firstIndex) return;
     this.previousTerm = this.termAt(index - 1) ?? this.previousTerm;
@@ -107,7 +113,7 @@ export class LogPositions {
     this.previousTerm = previousTerm;
   }
 
-  /** The extents from the one that holds `index` on. */
+  /** Yields the extents starting with the one that contains `index`. */
   *extentsFrom(index: number): Generator<Readonly<Extent>> {
     let [low, high] = [0, this.extents.length];
     while (low < high) {

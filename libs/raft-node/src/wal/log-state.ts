@@ -3,10 +3,13 @@ import type { Place } from './log-positions';
 import type { Configuration, HardState, InstalledSnapshot, LogRecord, SegmentStart, SnapshotMark } from './record';
 import { encodeRecord } from './record-codec';
 
-/** The state after a series of records. The same code applies them during recovery and while the log is written. */
+/**
+ * The state that results from a sequence of records. The same code applies them during recovery and during normal
+ * writes.
+ */
 export class LogState {
   hardState: HardState = { term: 0, vote: null };
-  /** A snapshot whose installation is not finished. */
+  /** A snapshot whose installation has not finished. */
   installing: SnapshotMark | null = null;
   readonly positions: LogPositions;
   private configurations: Configuration[] = [];
@@ -15,7 +18,7 @@ export class LogState {
     this.positions = new LogPositions(start.firstIndex, start.previousTerm);
   }
 
-  /** The newest configuration that has not been overwritten. */
+  /** The latest configuration that has not been overwritten. */
   get configuration(): Configuration | null {
     return this.configurations.at(-1) ?? null;
   }
@@ -42,13 +45,13 @@ export class LogState {
       case 'installed':
         return this.install(record);
       case 'segment':
-        throw new RangeError('a segment header stands inside a batch');
+        throw new RangeError('found a segment header inside a batch');
       default:
         record satisfies never;
     }
   }
 
-  /** The state at the start of a segment, so that earlier segments can be deleted. */
+  /** Encodes the state for the start of a segment, so that earlier segments can be deleted. */
   header(start: SegmentStart): Uint8Array[] {
     const records: LogRecord[] = [
       { type: 'segment', ...start },
@@ -64,12 +67,16 @@ export class LogState {
     while (this.configurations[1] !== undefined && this.configurations[1].index < index) this.configurations.shift();
   }
 
-  /** Keeps the entries that continue the snapshot (Raft section 7). Any other log is replaced by it. */
+  /**
+   * Keeps the entries that follow the snapshot if the log contains its last entry (Raft section 7). Otherwise discards
+   * the whole log.
+   */
   private install({ index, term, keepsSuffix }: InstalledSnapshot): void {
     const mark = this.installing;
     this.installing = null;
     if (keepsSuffix) return this.dropBefore(index + 1);
-    // Only during recovery: the log has been cut beyond this snapshot since, so it only has to be emptied.
+    // Happens only during recovery: the log has since been compacted past this snapshot, so it only needs to be
+    // emptied.
     if (index < this.positions.firstIndex - 1) this.positions.truncateFrom(index + 1);
     else this.positions.restartAt(index + 1, term);
     this.configurations = mark === null ? [] : [{ index, data: mark.configuration }];

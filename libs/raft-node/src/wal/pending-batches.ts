@@ -3,11 +3,11 @@ import type { LogEntry } from './record';
 interface Batch {
   readonly parts: Uint8Array[];
   bytes: number;
-  /** Undefined as long as the batch has no entry. */
+  /** Undefined until the batch contains an entry. */
   lastIndex?: number;
 }
 
-/** Records that are not synced yet, grouped into batches that become one frame each. */
+/** Unsynced records, grouped into batches that each become one frame. */
 export class PendingBatches {
   private batches: Batch[] = [];
 
@@ -21,7 +21,7 @@ export class PendingBatches {
     return this.batches.findLast((batch) => batch.lastIndex !== undefined)?.lastIndex;
   }
 
-  /** Adds all parts to the same batch, because a record must not be split between frames. */
+  /** Adds all parts to the same batch, because a record must not be split across frames. */
   add(parts: readonly Uint8Array[]): void {
     const bytes = parts.reduce((sum, part) => sum + part.byteLength, 0);
     const last = this.batches.at(-1);
@@ -33,7 +33,7 @@ export class PendingBatches {
   }
 
   addEntries(parts: readonly Uint8Array[], firstIndex: number, lastIndex: number): void {
-    // Each index occurs only once in a frame, so that readers need not look for overwritten entries in it.
+    // Each index occurs at most once per frame, so readers need not check a frame for overwritten entries.
     const written = this.batches.at(-1)?.lastIndex;
     if (written !== undefined && firstIndex <= written) this.batches.push({ parts: [], bytes: 0 });
     this.add(parts);
@@ -47,7 +47,7 @@ export class PendingBatches {
   }
 }
 
-/** Divides entries into portions of at most `limit` bytes of data, but of at least one entry. */
+/** Splits entries into chunks of at most `limit` bytes of data, each with at least one entry. */
 export function* portions(entries: readonly LogEntry[], limit: number): Generator<readonly LogEntry[]> {
   let [from, bytes] = [0, 0];
   for (const [position, entry] of entries.entries()) {

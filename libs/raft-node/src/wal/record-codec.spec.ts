@@ -8,17 +8,17 @@ const shared = (text: string): Buffer => {
   return data;
 };
 
-describe('entries for the thread of the log', () => {
+describe('encodeForThread', () => {
   const entries = [entry(5, Buffer.from('own')), entry(6, shared('shared')), entry(7, Buffer.from('own again'))];
 
-  it('have the same bytes as for the disk, and those in shared memory are not copied', () => {
+  it('produces the on-disk bytes without copying entries that are in shared memory', () => {
     const parts = encodeForThread(entries);
     expect(Buffer.concat(parts).equals(encodeEntries(entries))).toBe(true);
     expect(parts).toContain(entries[1]!.data);
     expect(encodeForThread([entries[0]!])).toEqual([encodeEntries([entries[0]!])]);
   });
 
-  it('must follow one another', () => {
-    expect(() => encodeForThread([entries[1]!, entries[0]!])).toThrow('Entry 5 does not follow the one before it.');
+  it('rejects entries that are not consecutive', () => {
+    expect(() => encodeForThread([entries[1]!, entries[0]!])).toThrow('Entry 5 does not follow the previous entry.');
   });
 });

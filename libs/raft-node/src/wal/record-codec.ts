@@ -1,8 +1,9 @@
 import type { EntryKind, LogEntry, LogRecord } from './record';
 
 /**
- * The records inside a frame, little-endian. Each starts with 8 bytes: body length (u32), type (u8), entry kind (u8),
- * two zero bytes. Integers in a body are u64 that must be safe integers; texts and blobs are a u32 length and the bytes.
+ * The format of the records inside a frame, all little-endian. Each record starts with 8 bytes: body length (u32), type
+ * (u8), entry kind (u8) and two zero bytes. Integers in a body are u64 and must be safe integers. Strings and blobs are
+ * a u32 length followed by the bytes.
  */
 export const FORMAT_VERSION = 1;
 /** The largest entry that can be written. */
@@ -30,8 +31,8 @@ export function encodeEntries(entries: readonly LogEntry[]): Buffer {
 }
 
 /**
- * Encodes the same bytes in several parts for another thread. Data in shared memory is a part of its own and is not
- * copied. The buffers of all other parts should be transferred.
+ * Encodes the same bytes as `encodeEntries`, in several parts. Data in shared memory becomes its own part and is not
+ * copied. The caller should transfer the buffers of all other parts.
  */
 export function encodeForThread(entries: readonly LogEntry[]): readonly Uint8Array[] {
   if (!entries.some(isShared)) return [encodeEntries(entries)];
@@ -71,7 +72,7 @@ export function encodeRecord(record: LogRecord): Buffer {
 export function* decodeRecords(payload: Buffer): Generator<LogRecord> {
   let at = 0;
   while (at < payload.length) {
-    if (at + RECORD_HEADER > payload.length) throw new MalformedRecord('a record header is cut short');
+    if (at + RECORD_HEADER > payload.length) throw new MalformedRecord('a record header is truncated');
     const end = at + RECORD_HEADER + payload.readUInt32LE(at);
     if (end > payload.length) throw new MalformedRecord('a record is longer than its frame');
     yield decodeBody(payload[at + 4]!, payload[at + 5]!, new Reader(payload.subarray(at + RECORD_HEADER, end)));
@@ -83,7 +84,7 @@ function decodeBody(type: number, kindCode: number, body: Reader): LogRecord {
   switch (type) {
     case TYPES.entry: {
       const kind = KINDS[kindCode];
-      if (kind === undefined) throw new MalformedRecord(`entry kind ${kindCode} is unknown`);
+      if (kind === undefined) throw new MalformedRecord(`unknown entry kind ${kindCode}`);
       return { type: 'entry', kind, index: body.positive(), term: body.integer(), data: body.rest() };
     }
     case TYPES['hard-state']: {
@@ -99,7 +100,9 @@ function decodeBody(type: number, kindCode: number, body: Reader): LogRecord {
     case TYPES.segment: {
       const version = body.integer();
       if (version !== FORMAT_VERSION)
-        throw new MalformedRecord(`its format is version ${version}; this program reads ${FORMAT_VERSION}`);
+        throw new MalformedRecord(
+          `its format is version ${version}, but this build supports only version ${FORMAT_VERSION}`,
+        );
       const start = { sequence: body.positive(), firstIndex: body.positive(), previousTerm: body.integer() };
       return {
         type: 'segment',
@@ -108,7 +111,7 @@ function decodeBody(type: number, kindCode: number, body: Reader): LogRecord {
       };
     }
     default:
-      throw new MalformedRecord(`record type ${type} is unknown`);
+      throw new MalformedRecord(`unknown record type ${type}`);
   }
 }
 
@@ -120,7 +123,7 @@ class Reader {
   integer(): number {
     this.need(8);
     const value = this.bytes.readUInt32LE(this.at) + this.bytes.readUInt32LE(this.at + 4) * 2 ** 32;
-    if (!Number.isSafeInteger(value)) throw new MalformedRecord('a number is beyond the safe integers');
+    if (!Number.isSafeInteger(value)) throw new MalformedRecord('a number exceeds the safe integer range');
     this.at += 8;
     return value;
   }
@@ -148,7 +151,7 @@ class Reader {
   }
 
   private need(count: number): void {
-    if (this.at + count > this.bytes.length) throw new MalformedRecord('a field is cut short');
+    if (this.at + count > this.bytes.length) throw new MalformedRecord('a field is truncated');
   }
 }
 
@@ -168,14 +171,13 @@ function compose(type: keyof typeof TYPES, fields: readonly (number | Uint8Array
   return out;
 }
 
-/** The encoded size. Throws if the entries are not consecutive, or if one is too large. */
+/** Returns the encoded size. Throws if the entries are not consecutive, or if one is too large. */
 function sizeOf(entries: readonly LogEntry[]): number {
   let size = 0;
   for (const [position, { index, data }] of entries.entries()) {
     if (index !== entries[0]!.index + position)
-      throw new RangeError(`Entry ${index} does not follow the one before it.`);
-    if (data.byteLength > MAX_ENTRY_BYTES)
-      throw new RangeError(`Entry ${index} has more than ${MAX_ENTRY_BYTES} bytes.`);
+      throw new RangeError(`Entry ${index} does not follow the previous entry.`);
+    if (data.byteLength > MAX_ENTRY_BYTES) throw new RangeError(`Entry ${index} exceeds ${MAX_ENTRY_BYTES} bytes.`);
     size += ENTRY_HEADER + data.byteLength;
   }
   return size;

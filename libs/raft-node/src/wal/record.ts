@@ -12,13 +12,13 @@ export interface LogEntry {
   readonly data: Uint8Array;
 }
 
-/** The configuration that holds from `index` on. The log does not interpret its data. */
+/** The configuration in effect from `index` onward. The log does not interpret its data. */
 export interface Configuration {
   readonly index: number;
   readonly data: Uint8Array;
 }
 
-/** A snapshot that is being installed: the database will hold the state at `index`. */
+/** A snapshot that is being installed. The database will contain the state at `index`. */
 export interface SnapshotMark {
   readonly index: number;
   readonly term: number;
@@ -29,7 +29,8 @@ export interface InstalledSnapshot {
   readonly index: number;
   readonly term: number;
   /**
-   * Whether the log had the entry at this position: then later entries stay. A log that was cut cannot tell any more.
+   * True if the log contained the entry at this position, in which case later entries are kept. Recorded because a
+   * compacted log can no longer tell.
    */
   readonly keepsSuffix: boolean;
 }
@@ -37,7 +38,7 @@ export interface InstalledSnapshot {
 export interface LogIdentity {
   readonly clusterId: string;
   readonly nodeId: string;
-  /** Random for each new data directory, so that a node with an emptied disk is not taken for the former member. */
+  /** Random for each new data directory, so that a node with a wiped disk is not mistaken for the former member. */
   readonly incarnation: string;
 }
 

@@ -12,15 +12,15 @@ export interface Recovered {
   readonly identity: LogIdentity;
   readonly state: LogState;
   readonly segments: Segment[];
-  /** Where the next frame goes in the last segment, and the checksum and batch number that it continues. */
+  /** The offset of the next frame in the last segment, and the checksum and batch number that it must continue from. */
   readonly end: number;
   readonly chain: number;
   readonly batch: number;
-  /** Bytes of an unfinished, never acknowledged batch that were cut from the end. */
+  /** The number of bytes truncated from the end because their batch was incomplete and never acknowledged. */
   readonly tornBytes: number;
 }
 
-/** Reads the whole log, refuses a damaged one, cuts an incomplete last batch, and makes the rest durable. */
+/** Reads the whole log, throws if it is corrupt, truncates an incomplete last batch, and makes the rest durable. */
 export function recover(fileSystem: FileSystem, directory: string): Recovered {
   removeDrafts(fileSystem, directory);
   const reader = new SegmentReader();
@@ -56,10 +56,10 @@ export function recover(fileSystem: FileSystem, directory: string): Recovered {
 }
 
 /**
- * The last batch may be in the page cache only: the previous process may have died between write and sync, or because
- * the sync failed, after which the kernel does not write these pages again. Earlier batches are safe, because each is
- * written after the sync of the one before. So the last one is written again, with zeroes up to the end of the file,
- * and synced, before anything counts as durable.
+ * Rewrites and syncs the last batch, with zeroes up to the end of the file, before anything is considered durable. That
+ * batch may exist only in the page cache: the previous process may have died between write and sync, or the sync may
+ * have failed, after which the kernel does not retry those pages. Earlier batches are safe, because each is written
+ * only after the previous one was synced.
  */
 function rewriteTail(segment: Segment, bytes: Buffer, last: Frame): void {
   bytes.fill(0, last.end);
@@ -80,14 +80,14 @@ class SegmentReader {
       const frame = this.nextFrame(opened.path, bytes, offset);
       if (frame === undefined) return { segment, tornBytes: this.end(opened.path, bytes, offset, isLast) };
       if (frame.kind === 'segment')
-        throw new LogDamaged(opened.path, offset, 'a segment header stands inside a segment');
+        throw new LogDamaged(opened.path, offset, 'found a segment header inside a segment');
       const place = { segment, start: frame.offset, end: frame.end };
       takeRecords(opened.path, frame, (record) => this.state!.apply(record, place));
       offset = frame.end;
     }
   }
 
-  /** The next frame, if it is whole and continues the chain. */
+  /** Returns the next frame if it is complete. Throws if it does not continue the chain. */
   private nextFrame(path: string, bytes: Buffer, offset: number): Frame | undefined {
     const frame = readFrame(bytes, offset);
     if (typeof frame === 'string') return undefined;
@@ -97,7 +97,8 @@ class SegmentReader {
         throw new LogDamaged(
           path,
           offset,
-          `the frame (batch ${frame.batch}) does not continue batch ${this.last.batch}: frames are missing, swapped or of another log`,
+          `the frame (batch ${frame.batch}) does not continue batch ${this.last.batch}: frames are missing, out ` +
+            'of order or from another log',
         );
       }
     }
@@ -113,7 +114,7 @@ class SegmentReader {
       else rest.push(record);
     });
     if (start === undefined || start.sequence !== opened.sequence)
-      throw new LogDamaged(opened.path, 0, 'it is not the segment that its name says');
+      throw new LogDamaged(opened.path, 0, 'its header does not match its file name');
     const segment = { ...opened, firstIndex: start.firstIndex };
     if (this.state === undefined) {
       this.identity = start.identity;
@@ -121,27 +122,27 @@ class SegmentReader {
       for (const record of rest) this.state.apply(record, { segment, start: 0, end: header.end });
     } else if (!this.continues(start)) {
       const { lastIndex } = this.state.positions;
-      throw new LogDamaged(opened.path, 0, `it begins with entry ${start.firstIndex} after entry ${lastIndex}`);
+      throw new LogDamaged(opened.path, 0, `it starts with entry ${start.firstIndex} after entry ${lastIndex}`);
     }
     return segment;
   }
 
   /**
-   * An overwrite may have gone back to an index that was released later. If a crash then interrupts the removal of
-   * segments, the first one left may begin at a higher index than the next one. That is no gap, because the entries
-   * below that index were released.
+   * An overwrite may have truncated the log to an index that was later compacted. If a crash then interrupts the
+   * removal of segments, the first remaining segment may start at a higher index than the next one. That is not a gap,
+   * because the entries below that index were compacted.
    */
   private continues(start: SegmentStart): boolean {
     const { firstIndex, lastIndex } = this.state!.positions;
     return start.firstIndex === lastIndex + 1 || (lastIndex < firstIndex && start.firstIndex <= firstIndex);
   }
 
-  /** A segment was synced to its end before the next one was begun, so only the last may end in a torn batch. */
+  /** A segment is fully synced before the next one is created, so only the last segment may end in a torn batch. */
   private end(path: string, bytes: Buffer, offset: number, isLast: boolean): number {
     const tail = classifyTail(bytes, offset);
     if (tail.kind === 'damaged') throw new LogDamaged(path, offset, tail.reason);
     if (tail.kind === 'clean') return 0;
-    if (!isLast) throw new LogDamaged(path, offset, 'the frame is bad and a later segment follows');
+    if (!isLast) throw new LogDamaged(path, offset, 'the frame is invalid but a later segment follows');
     return tail.end - offset;
   }
 }

@@ -37,7 +37,10 @@ export interface NewSegment {
   readonly header: readonly Uint8Array[];
 }
 
-/** The file gets its final name only when its zeroes and its header are durable, so a segment is always complete. */
+/**
+ * Creates a segment. The file gets its final name only once its zeroes and header are durable, so a segment is always
+ * complete.
+ */
 export function createSegment(
   fileSystem: FileSystem,
   directory: string,

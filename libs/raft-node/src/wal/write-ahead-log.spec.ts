@@ -2,7 +2,7 @@ import { anEntry, DISKS, entriesFrom, IDENTITY, plain, SMALL } from '../../test/
 import type { FileSystem } from '../disk/file-system';
 import { WriteAheadLog } from './write-ahead-log';
 
-describe.each(DISKS)('the write-ahead log on %s', (_name, aDisk) => {
+describe.each(DISKS)('WriteAheadLog on %s', (_name, aDisk) => {
   let disk: { fileSystem: FileSystem; directory: string; remove(): void };
   let log: WriteAheadLog;
 
@@ -22,14 +22,14 @@ describe.each(DISKS)('the write-ahead log on %s', (_name, aDisk) => {
     return plain(log.entries(log.firstIndex, log.lastIndex));
   }
 
-  it('begins empty, and says who it belongs to', () => {
+  it('starts empty and records its owner', () => {
     expect(WriteAheadLog.exists(disk.fileSystem, disk.directory)).toBe(true);
     reopen();
     expect(log).toMatchObject({ identity: IDENTITY, firstIndex: 1, lastIndex: 0, hardState: { term: 0, vote: null } });
-    expect(() => WriteAheadLog.create(disk.fileSystem, disk.directory, IDENTITY)).toThrow('There is a log');
+    expect(() => WriteAheadLog.create(disk.fileSystem, disk.directory, IDENTITY)).toThrow('A log already exists');
   });
 
-  it('gives back every kind of entry, byte for byte', () => {
+  it('round-trips every kind of entry', () => {
     const every = Buffer.from(Array.from({ length: 256 }, (_, i) => i));
     const entries = [
       { index: 1, term: 1, kind: 'no-op' as const, data: Buffer.alloc(0) },
@@ -43,7 +43,7 @@ describe.each(DISKS)('the write-ahead log on %s', (_name, aDisk) => {
     expect(held()).toEqual(plain(entries));
   });
 
-  it('writes one frame and syncs once for all that was appended since the last sync', () => {
+  it('writes everything appended since the last sync as one frame, with one sync', () => {
     const first = log.append(entriesFrom(1, 3));
     expect(log.append(entriesFrom(4, 2), { term: 1, vote: 'node-2' })).toBe(first);
     expect(log.lastIndex).toBe(0);
@@ -52,7 +52,7 @@ describe.each(DISKS)('the write-ahead log on %s', (_name, aDisk) => {
     expect(log.append([anEntry(6)])).toBe(first + 1);
   });
 
-  it('splits what is larger than a frame, and gives an entry larger than a segment a segment of its size', () => {
+  it('splits a batch across frames, and creates a larger segment for an oversized entry', () => {
     const entries = [...entriesFrom(1, 100), anEntry(101, 1, 'x'.repeat(3 * SMALL.segmentBytes)), anEntry(102)];
     const batch = log.append(entries);
     expect(log.sync()).toBe(batch);
@@ -61,7 +61,7 @@ describe.each(DISKS)('the write-ahead log on %s', (_name, aDisk) => {
     expect(held()).toEqual(plain(entries));
   });
 
-  it('keeps term and vote through any number of segments', () => {
+  it('keeps the term and vote across any number of segments', () => {
     log.append([], { term: 7, vote: 'node-3' });
     log.append(entriesFrom(1, 300, 7));
     log.sync();
@@ -77,7 +77,7 @@ describe.each(DISKS)('the write-ahead log on %s', (_name, aDisk) => {
   it.each([
     ['in one sync', false],
     ['in several syncs', true],
-  ])('lets an overwrite discard everything from its first index on, %s', (_case, syncBetween) => {
+  ])("discards everything from an overwrite's first index onward, %s", (_case, syncBetween) => {
     const sync = (): number => (syncBetween ? log.sync() : 0);
     log.append(entriesFrom(1, 10, 1));
     sync();
@@ -94,7 +94,7 @@ describe.each(DISKS)('the write-ahead log on %s', (_name, aDisk) => {
     expect([5, 6, 7, 8].map((index) => log.termAt(index))).toEqual([1, 2, 4, undefined]);
   });
 
-  it('refuses a gap, before anything is written', () => {
+  it('rejects a gap before writing anything', () => {
     log.append(entriesFrom(1, 2));
     expect(() => log.append([anEntry(4)])).toThrow(RangeError);
     expect(() => log.append([anEntry(3), anEntry(5)])).toThrow(RangeError);
@@ -103,7 +103,7 @@ describe.each(DISKS)('the write-ahead log on %s', (_name, aDisk) => {
     expect(log.lastIndex).toBe(2);
   });
 
-  it('cuts whole segments, never the last entry, and reads on from any index that is left', () => {
+  it('compacts whole segments, keeps the last entry, and reads from any remaining index', () => {
     const entries = entriesFrom(1, 500);
     for (const entry of entries) {
       log.append([entry]);
@@ -128,7 +128,7 @@ describe.each(DISKS)('the write-ahead log on %s', (_name, aDisk) => {
     expect(held().at(-1)).toEqual(plain([anEntry(500)])[0]);
   });
 
-  it('reads no more than the bytes asked for, but at least one entry', () => {
+  it('reads at most the requested bytes, but at least one entry', () => {
     log.append(entriesFrom(1, 50));
     log.sync();
     expect(log.read(10, 0)).toHaveLength(1);
@@ -137,7 +137,7 @@ describe.each(DISKS)('the write-ahead log on %s', (_name, aDisk) => {
     expect(log.read(51, 1000)).toEqual([]);
   });
 
-  it('remembers the newest membership, and falls back when an overwrite takes it away', () => {
+  it('keeps the latest membership, and reverts to the previous one when it is overwritten', () => {
     log.recordConfiguration({ index: 0, data: Buffer.from('one') });
     log.append(entriesFrom(1, 3));
     log.recordConfiguration({ index: 3, data: Buffer.from('two') });
@@ -152,7 +152,7 @@ describe.each(DISKS)('the write-ahead log on %s', (_name, aDisk) => {
     expect(String(Buffer.from(reopen().configuration!.data))).toBe('one');
   });
 
-  it('carries the mark of a snapshot installation over a restart and over a cut', () => {
+  it('keeps a pending snapshot installation across restarts and compaction', () => {
     log.append(entriesFrom(1, 300));
     log.beginInstall({ index: 900, term: 4, configuration: Buffer.from('three') });
     log.append(entriesFrom(301, 300));
@@ -173,7 +173,7 @@ describe.each(DISKS)('the write-ahead log on %s', (_name, aDisk) => {
     expect(held()).toEqual(plain(entriesFrom(901, 5, 4)));
   });
 
-  it('keeps the suffix when the installed snapshot is of an entry that it holds', () => {
+  it('keeps the entries after an installed snapshot whose last entry it contains', () => {
     log.append(entriesFrom(1, 10, 3));
     log.beginInstall({ index: 6, term: 3, configuration: Buffer.from('three') });
     log.endInstall(6, 3);
@@ -182,7 +182,7 @@ describe.each(DISKS)('the write-ahead log on %s', (_name, aDisk) => {
     expect(log.termAt(6)).toBe(3);
   });
 
-  it('gives way to an installed snapshot that its own entries contradict, also when it is cut later', () => {
+  it('discards entries that conflict with an installed snapshot, even after later compaction', () => {
     log.append(entriesFrom(1, 70, 1));
     log.sync();
     log.beginInstall({ index: 20, term: 2, configuration: Buffer.from('three') });

@@ -12,18 +12,18 @@ import { createSegment, removeDrafts, segmentSequences } from './segment';
 import type { Extent } from './log-positions';
 
 export interface LogOptions {
-  /** Size of a segment file; a larger batch gets a file of its own size. */
+  /** The size of a segment file. A larger batch gets a file that is large enough for it. */
   readonly segmentBytes: number;
-  /** A batch that grows beyond this is written and synced in several frames. */
+  /** A batch that grows beyond this size is written and synced as several frames. */
   readonly frameBytes: number;
 }
 
 export const DEFAULT_LOG_OPTIONS: LogOptions = { segmentBytes: 16 << 20, frameBytes: 4 << 20 };
 
 /**
- * The write-ahead log: synchronous, without clock or timer. `append` only collects; `sync` writes everything collected
- * and makes it durable. The getters only show what is durable. After an error in `sync` or `cutPrefix`, every write
- * throws LogPoisoned and the process has to end.
+ * The write-ahead log. It is synchronous and uses no clock or timer. `append` only buffers; `sync` writes everything
+ * buffered and makes it durable. The getters reflect only durable state. After an error in `sync` or `cutPrefix`, every
+ * write throws LogPoisoned and the process must exit.
  */
 export class WriteAheadLog {
   private readonly pending: PendingBatches;
@@ -51,7 +51,7 @@ export class WriteAheadLog {
     return segmentSequences(fileSystem, directory).length > 0;
   }
 
-  /** Begins an empty log, whose first entry will follow `startIndex`. */
+  /** Creates an empty log whose first entry will follow `startIndex`. */
   static create(
     fileSystem: FileSystem,
     directory: string,
@@ -59,7 +59,7 @@ export class WriteAheadLog {
     options = DEFAULT_LOG_OPTIONS,
     startIndex = 0,
   ): WriteAheadLog {
-    if (WriteAheadLog.exists(fileSystem, directory)) throw new Error(`There is a log in ${directory} already.`);
+    if (WriteAheadLog.exists(fileSystem, directory)) throw new Error(`A log already exists in ${directory}.`);
     fileSystem.makeDirectory(directory);
     removeDrafts(fileSystem, directory);
     const start = { identity, sequence: 1, firstIndex: startIndex + 1, previousTerm: 0 };
@@ -77,7 +77,7 @@ export class WriteAheadLog {
     });
   }
 
-  /** Recovers the log. Throws LogDamaged for any damage except an incomplete last batch. */
+  /** Opens and recovers the log. Throws LogDamaged for any corruption other than an incomplete last batch. */
   static open(fileSystem: FileSystem, directory: string, options = DEFAULT_LOG_OPTIONS): WriteAheadLog {
     return new WriteAheadLog(fileSystem, directory, options, recover(fileSystem, directory));
   }
@@ -90,7 +90,7 @@ export class WriteAheadLog {
     return this.state.configuration;
   }
 
-  /** A snapshot whose installation is not finished. The next start completes it if the database has the snapshot. */
+  /** A snapshot whose installation has not finished. The next startup completes it if the database has the snapshot. */
   get installing(): SnapshotMark | null {
     return this.state.installing;
   }
@@ -103,14 +103,17 @@ export class WriteAheadLog {
     return this.state.positions.lastIndex;
   }
 
-  /** The term of an entry, or of the one before the first; undefined for any other index. */
+  /**
+   * Returns the term of an entry in the log, or of the one just before the first. Returns undefined for any other
+   * index.
+   */
   termAt(index: number): number | undefined {
     return this.state.positions.termAt(index);
   }
 
   /**
-   * Collects a hard state and entries, which replace everything from the first one's index on. Returns the number of
-   * the batch that will hold them.
+   * Buffers a hard state and entries, which replace everything from the first entry's index onward. Returns the number
+   * of the batch that will contain them.
    */
   append(entries: readonly LogEntry[], hardState?: HardState): number {
     if (hardState !== undefined) this.collect({ type: 'hard-state', ...hardState });
@@ -120,35 +123,42 @@ export class WriteAheadLog {
     return this.batch + this.pending.count;
   }
 
-  /** Like `append`, for entries that are encoded already: all from `firstIndex` to `lastIndex`, in order. */
+  /**
+   * Like `append`, for entries that are already encoded. `parts` must contain `firstIndex` to `lastIndex`, in order.
+   */
   appendEncoded(parts: readonly Uint8Array[], firstIndex: number, lastIndex: number): number {
     if (this.poison !== undefined) throw this.poison;
     const last = this.pending.lastIndex ?? this.lastIndex;
     if (firstIndex < this.firstIndex || firstIndex > last + 1) {
-      throw new RangeError(`Entry ${firstIndex} does not continue a log that holds ${this.firstIndex} to ${last}.`);
+      throw new RangeError(
+        `Entry ${firstIndex} does not continue a log that has entries ${this.firstIndex} to ${last}.`,
+      );
     }
     this.pending.addEntries(parts, firstIndex, lastIndex);
     return this.batch + this.pending.count;
   }
 
-  /** Collects the membership that holds from `configuration.index` on. */
+  /** Buffers the membership that takes effect at `configuration.index`. */
   recordConfiguration(configuration: Configuration): number {
     return this.collect({ type: 'configuration', ...configuration });
   }
 
-  /** Collects the record that a snapshot is about to be installed. */
+  /** Buffers a record saying that a snapshot is about to be installed. */
   beginInstall(mark: SnapshotMark): number {
     return this.collect({ type: 'installing', ...mark });
   }
 
-  /** Makes durable that the snapshot is installed. Entries after `index` stay if the log has the entry at `index`. */
+  /**
+   * Durably records that the snapshot is installed. Entries after `index` are kept if the log contains the entry at
+   * `index`.
+   */
   endInstall(index: number, term: number): number {
     this.sync();
     this.collect({ type: 'installed', index, term, keepsSuffix: this.termAt(index) === term });
     return this.sync();
   }
 
-  /** Writes what was collected and makes it durable. Returns the number of the last durable batch. */
+  /** Writes everything buffered and makes it durable. Returns the number of the last durable batch. */
   sync(): number {
     this.orPoisoned(() => {
       for (const parts of this.pending.drain()) this.write(parts);
@@ -156,10 +166,10 @@ export class WriteAheadLog {
     return this.batch;
   }
 
-  /** Entries from `from` on: at least one, then as many as fit in `maxBytes`. */
+  /** Reads entries starting at `from`: as many as fit in `maxBytes`, but at least one. */
   read(from: number, maxBytes: number): LogEntry[] {
     if (from < this.firstIndex)
-      throw new RangeError(`Entry ${from} is no longer in the log, which begins with ${this.firstIndex}.`);
+      throw new RangeError(`Entry ${from} is no longer in the log, which starts at ${this.firstIndex}.`);
     const found: LogEntry[] = [];
     let bytes = 0;
     for (const extent of this.state.positions.extentsFrom(from)) {
@@ -173,7 +183,7 @@ export class WriteAheadLog {
     return found;
   }
 
-  /** Streams the entries `from` to `to`, both included, one extent of about 64 KiB in memory at a time. */
+  /** Streams the entries from `from` to `to` inclusive, keeping one extent of about 64 KiB in memory at a time. */
   *entries(from: number, to: number): Generator<LogEntry> {
     for (const extent of this.state.positions.extentsFrom(from)) {
       for (const entry of entriesIn(extent)) {
@@ -184,8 +194,8 @@ export class WriteAheadLog {
   }
 
   /**
-   * Removes the segments without entries after `index`. That entry must be committed, so that none up to it is
-   * overwritten later. The last entry always stays, because the next one must not have an earlier time.
+   * Removes the segments that have no entries after `index`. That entry must be committed, so that nothing up to it is
+   * overwritten later. The last entry is always kept, because the next one must not have an earlier timestamp.
    */
   cutPrefix(index: number): void {
     const limit = Math.min(index, this.lastIndex - 1);
@@ -195,7 +205,7 @@ export class WriteAheadLog {
         this.state.dropBefore(this.segments[0]!.firstIndex);
         oldest.file.close();
         this.fileSystem.remove(oldest.path);
-        // One at a time, oldest first: a crash can then leave no gap between the segments.
+        // Sync after each removal, oldest first, so that a crash cannot leave a gap between segments.
         this.fileSystem.syncDirectory(this.directory);
       }
     });
@@ -262,13 +272,17 @@ export class WriteAheadLog {
   }
 }
 
-/** The entries of an extent, in order, checked again as they are read. */
+/** Yields an extent's entries in order, verifying their checksums again as they are read. */
 export function* entriesIn(extent: Readonly<Extent>): Generator<LogEntry> {
   const bytes = extent.segment.file.readAt(extent.start, extent.end - extent.start);
   for (let offset = 0; offset < bytes.length;) {
     const frame = readFrame(bytes, offset);
     if (typeof frame === 'string')
-      throw new LogDamaged(extent.segment.path, extent.start + offset, 'the frame no longer reads as it was written');
+      throw new LogDamaged(
+        extent.segment.path,
+        extent.start + offset,
+        'the frame has been corrupted since it was written',
+      );
     for (const record of decodeRecords(frame.payload)) {
       if (record.type === 'entry' && record.index >= extent.firstIndex && record.index <= extent.lastIndex)
         yield record;

@@ -1,7 +1,7 @@
 import { configuration, MemoryStorage, RawNode } from '@config-guardian/raft';
 import type { Entry, Message } from '@config-guardian/raft';
 
-/** A small generator with a good spread (mulberry32): the same seed gives the same run. */
+/** A small seeded generator (mulberry32). The same seed reproduces the same run. */
 export function seeded(seed: number): () => number {
   let state = seed >>> 0;
   return () => {
@@ -20,22 +20,22 @@ interface Server {
   readonly storage: MemoryStorage;
   connected: boolean;
   up: boolean;
-  /** The state machine: what was applied, by index. A restart begins again at its snapshot. */
+  /** The state machine: applied values by index. After a restart it resumes from its snapshot. */
   applied: Map<number, string>;
   appliedIndex: number;
 }
 
-/** A command that is proposed, beside everything else, until enough servers have applied it. */
+/** A command that is proposed in the background, and retried until enough servers have applied it. */
 export interface Pursuit {
   readonly command: string;
   readonly expected: number;
   agreed: boolean;
   index: number | undefined;
-  /** When it is to be proposed again, if it was not applied by then. */
+  /** The tick at which to propose it again if it has not been applied. */
   again: number;
 }
 
-/** The harness of the MIT 6.5840 labs, in ticks instead of seconds: an election timeout is 10 to 20 of them. */
+/** The test harness of the MIT 6.5840 labs, using ticks instead of seconds. An election timeout is 10 to 20 ticks. */
 export class LabCluster {
   readonly servers = new Map<string, Server>();
   private mail: { readonly message: Message; readonly due: number }[] = [];
@@ -43,9 +43,9 @@ export class LabCluster {
   private readonly random: () => number;
   private pursued: Pursuit[] = [];
   private readonly agreed = new Map<number, string>();
-  /** Loses one message in ten, delays and so reorders the others. */
+  /** Drops one message in ten, and delays (and so reorders) the rest. */
   unreliable = false;
-  /** Applied entries between two snapshots; 0 for none. */
+  /** The number of applied entries between snapshots. 0 disables snapshots. */
   snapshotEvery = 0;
   messages = 0;
   bytes = 0;
@@ -98,7 +98,7 @@ export class LabCluster {
     }
   }
 
-  /** Like `one`, but goes on while other things happen. */
+  /** Like `one`, but runs in the background. */
   pursue(command: string, expected: number): Pursuit {
     const pursuit: Pursuit = { command, expected, agreed: false, index: undefined, again: this.now };
     this.pursued.push(pursuit);
@@ -106,7 +106,7 @@ export class LabCluster {
     return pursuit;
   }
 
-  /** The only leader among those connected, waited for; terms never have two. */
+  /** Waits for a leader among the connected servers, and checks that no term has two. */
   leader(): string {
     for (let n = 0; n < 200; n++) {
       this.run(1);
@@ -135,7 +135,7 @@ export class LabCluster {
     return [...this.servers.values()].filter((server) => server.applied.has(index)).length;
   }
 
-  /** Agreement on one command, on at least this many servers; tried again under another leader until it is reached. */
+  /** Commits one command on at least `expected` servers, retrying with a new leader if needed. */
   one(command: string, expected: number): number {
     for (let attempt = 0; attempt < 40; attempt++) {
       const index = this.start(this.leader(), command);

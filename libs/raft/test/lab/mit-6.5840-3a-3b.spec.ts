@@ -1,7 +1,7 @@
 import { commands, LabCluster, others, seeded } from './lab-cluster';
 
 describe('MIT 6.5840 3A: election', () => {
-  test('TestInitialElection3A: one leader, and terms stay while nothing fails', () => {
+  test('TestInitialElection3A: elects one leader, and terms are stable without failures', () => {
     const cluster = new LabCluster(3);
     const leader = cluster.leader();
     const term = cluster.term(leader);
@@ -10,7 +10,7 @@ describe('MIT 6.5840 3A: election', () => {
     expect(cluster.ids.map((id) => cluster.term(id))).toEqual([term, term, term]);
   });
 
-  test('TestReElection3A: a new leader after a failure, none without a quorum, the old one joins as a follower', () => {
+  test('TestReElection3A: re-elects after a failure, elects no leader without a quorum, and the old leader rejoins as a follower', () => {
     const cluster = new LabCluster(3);
     const first = cluster.leader();
     cluster.disconnect(first);
@@ -26,7 +26,7 @@ describe('MIT 6.5840 3A: election', () => {
     cluster.leader();
   });
 
-  test('TestManyElections3A: seven servers, three of them cut off at random, again and again', () => {
+  test('TestManyElections3A: elects a leader repeatedly with three of seven servers disconnected at random', () => {
     const cluster = new LabCluster(7);
     const random = seeded(5);
     cluster.leader();
@@ -41,7 +41,7 @@ describe('MIT 6.5840 3A: election', () => {
 });
 
 describe('MIT 6.5840 3B: the log', () => {
-  test('TestBasicAgree3B: nothing is committed before it is proposed, and everything in order', () => {
+  test('TestBasicAgree3B: commits nothing before it is proposed, and everything in order', () => {
     const cluster = new LabCluster(5);
     const leader = cluster.leader();
     const base = cluster.server(leader).node.status().commit;
@@ -56,7 +56,7 @@ describe('MIT 6.5840 3B: the log', () => {
     expect(cluster.bytes - before).toBe(10 * 2 * 5001);
   });
 
-  test('TestFollowerFailure3B: agreement while one follower is away, none when both are', () => {
+  test('TestFollowerFailure3B: commits with one follower disconnected, but not with both', () => {
     const cluster = new LabCluster(3);
     cluster.one('a', 3);
     const away = others(cluster, cluster.leader())[0]!;
@@ -71,7 +71,7 @@ describe('MIT 6.5840 3B: the log', () => {
     expect(cluster.appliedAt(last + 1)).toBe(0);
   });
 
-  test('TestLeaderFailure3B: agreement after the first leader is gone, none after the second', () => {
+  test('TestLeaderFailure3B: commits after the first leader fails, but not after the second', () => {
     const cluster = new LabCluster(3);
     cluster.one('a', 3);
     const first = cluster.leader();
@@ -82,14 +82,14 @@ describe('MIT 6.5840 3B: the log', () => {
     const second = cluster.leader();
     expect(second).not.toBe(first);
     cluster.disconnect(second);
-    // Asked of every server at once, before the second leader can know that it is alone.
+    // Propose on every server immediately, before the second leader can notice that it is isolated.
     const taken = cluster.ids.filter((id) => cluster.start(id, 'never') !== undefined);
     expect(taken).toEqual([second]);
     cluster.run(40);
     expect(cluster.ids.filter((id) => [...cluster.server(id).applied.values()].includes('never'))).toEqual([]);
   });
 
-  test('TestFailAgree3B: a follower that comes back catches up', () => {
+  test('TestFailAgree3B: a reconnected follower catches up', () => {
     const cluster = new LabCluster(3);
     cluster.one('a', 3);
     const away = others(cluster, cluster.leader())[0]!;
@@ -99,7 +99,7 @@ describe('MIT 6.5840 3B: the log', () => {
     cluster.one('c', 3);
   });
 
-  test('TestFailNoAgree3B: no agreement while a majority is away', () => {
+  test('TestFailNoAgree3B: commits nothing while a majority is disconnected', () => {
     const cluster = new LabCluster(5);
     cluster.one('a', 5);
     const leader = cluster.leader();
@@ -112,7 +112,7 @@ describe('MIT 6.5840 3B: the log', () => {
     cluster.one('b', 5);
   });
 
-  test('TestConcurrentStarts3B: proposals made at once get different indexes and are all committed', () => {
+  test('TestConcurrentStarts3B: concurrent proposals get different indexes and are all committed', () => {
     const cluster = new LabCluster(3);
     const leader = cluster.leader();
     const indexes = commands(5, 'c').map((command) => cluster.start(leader, command)!);
@@ -121,7 +121,7 @@ describe('MIT 6.5840 3B: the log', () => {
     expect(indexes.map((index) => cluster.appliedAt(index))).toEqual([3, 3, 3, 3, 3]);
   });
 
-  test('TestRejoin3B: a leader that was cut off gives up what it wrote alone', () => {
+  test('TestRejoin3B: a partitioned leader discards its uncommitted entries', () => {
     const cluster = new LabCluster(3);
     cluster.one('a', 3);
     const first = cluster.leader();
@@ -136,7 +136,7 @@ describe('MIT 6.5840 3B: the log', () => {
     cluster.one('d', 3);
   });
 
-  test('TestBackup3B: long logs that disagree are mended in few round trips', () => {
+  test('TestBackup3B: repairs long divergent logs in few round trips', () => {
     const cluster = new LabCluster(5);
     cluster.one('a', 5);
     const first = cluster.leader();
@@ -153,11 +153,11 @@ describe('MIT 6.5840 3B: the log', () => {
     expect(cluster.messages - before).toBeLessThan(200);
   });
 
-  test('TestCount3B: an election, ten commands and an idle time take few messages', () => {
+  test('TestCount3B: an election, ten commands and an idle period take few messages', () => {
     const cluster = new LabCluster(3);
     const leader = cluster.leader();
     const elected = cluster.messages;
-    // An exchange is a message and its answer. The lab allows 30 exchanges.
+    // An RPC is a message plus its response. The lab allows 30 RPCs.
     expect(elected).toBeGreaterThan(0);
     expect(elected).toBeLessThanOrEqual(2 * 30);
 
@@ -175,7 +175,7 @@ describe('MIT 6.5840 3B: the log', () => {
     cluster.run(5);
     const before = cluster.messages;
     cluster.run(20);
-    // A heartbeat to each of the two others and its answer, a tick.
+    // Each tick sends one heartbeat to each of the two followers, and gets a response.
     expect(cluster.messages - before).toBe(20 * 2 * 2);
   });
 });

@@ -13,7 +13,7 @@ describe('MIT 6.5840 3C: persistence', () => {
     cluster.one('d', 3);
   });
 
-  test('TestPersist23C: majorities take turns to be down', () => {
+  test('TestPersist23C: commits while different pairs of servers take turns being down', () => {
     const cluster = new LabCluster(5);
     for (let round = 0; round < 5; round++) {
       cluster.one(`a${round}`, 5);
@@ -25,7 +25,7 @@ describe('MIT 6.5840 3C: persistence', () => {
     cluster.one('c', 5);
   });
 
-  test('TestPersist33C: a leader and a follower crash, one of them comes back to the third', () => {
+  test('TestPersist33C: a leader and a follower crash, and one of them rejoins the third server', () => {
     const cluster = new LabCluster(3);
     cluster.one('a', 3);
     const leader = cluster.leader();
@@ -41,7 +41,7 @@ describe('MIT 6.5840 3C: persistence', () => {
   });
 
   test.each([false, true])(
-    'TestFigure83C and TestFigure8Unreliable3C: leaders crash with half-sent logs (unreliable: %s)',
+    'TestFigure83C and TestFigure8Unreliable3C: leaders crash with partly replicated logs (unreliable: %s)',
     (unreliable) => {
       const cluster = new LabCluster(5, 11);
       const random = seeded(7);
@@ -60,7 +60,7 @@ describe('MIT 6.5840 3C: persistence', () => {
     },
   );
 
-  test('TestUnreliableAgree3C: agreement on many commands at once over a bad network', () => {
+  test('TestUnreliableAgree3C: commits many concurrent commands over an unreliable network', () => {
     const cluster = new LabCluster(5, 3);
     cluster.unreliable = true;
     const begun: Pursuit[] = [];
@@ -106,7 +106,7 @@ describe('MIT 6.5840 3D: log compaction', () => {
   const installed = (cluster: LabCluster) =>
     Math.max(...cluster.ids.map((id) => cluster.server(id).storage.snapshot().index));
 
-  test('TestSnapshotBasic3D: the log is cut while everything goes on', () => {
+  test('TestSnapshotBasic3D: compacts the log while commands keep being committed', () => {
     const cluster = new LabCluster(3);
     cluster.snapshotEvery = 10;
     for (const command of commands(31, 'a')) cluster.one(command, 3);
@@ -118,7 +118,7 @@ describe('MIT 6.5840 3D: log compaction', () => {
     ['TestSnapshotInstallUnreliable3D', true, false],
     ['TestSnapshotInstallCrash3D', false, true],
     ['TestSnapshotInstallUnCrash3D', true, true],
-  ])('%s: a follower that missed the cut-off part gets a snapshot', (_, unreliable, crash) => {
+  ])('%s: a follower that missed compacted entries gets a snapshot', (_, unreliable, crash) => {
     const cluster = new LabCluster(3, 6);
     cluster.snapshotEvery = 10;
     cluster.unreliable = unreliable;
@@ -136,7 +136,7 @@ describe('MIT 6.5840 3D: log compaction', () => {
     expect(installed(cluster)).toBeGreaterThan(60);
   });
 
-  test('TestSnapshotAllCrash3D and TestSnapshotInit3D: everything restarts from snapshots, and once more right away', () => {
+  test('TestSnapshotAllCrash3D and TestSnapshotInit3D: all servers restart from snapshots, twice in a row', () => {
     const cluster = new LabCluster(3);
     cluster.snapshotEvery = 10;
     for (let round = 0; round < 5; round++) {

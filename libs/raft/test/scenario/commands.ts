@@ -6,15 +6,15 @@ import type { ScenarioWorld } from './world';
 
 interface Call {
   readonly world: ScenarioWorld;
-  /** Plain words after the command. */
+  /** The positional arguments after the command. */
   readonly words: readonly string[];
-  /** Words of the form name=value. */
+  /** The arguments of the form name=value. */
   readonly named: ReadonlyMap<string, string>;
 }
 
 type Command = (call: Call) => void;
 
-/** Runs one line of a script; what happens goes to `world.say`. */
+/** Runs one line of a script. Its output goes to `world.say`. */
 export function runCommand(world: ScenarioWorld, line: string): void {
   const [name, ...rest] = line.split(/\s+/);
   const named = new Map(rest.filter((word) => word.includes('=')).map((word) => word.split('=') as [string, string]));
@@ -63,11 +63,11 @@ function changes(words: readonly string[]): MemberChange[] {
 const everyone = ({ world, words }: Call) => (words.length > 0 ? words : [...world.members.keys()]);
 
 const commands: Record<string, Command> = {
-  /** nodes 1 2 3 learners=4 name=value: a group formed with these voters; options go to every member. */
+  /** `nodes 1 2 3 learners=4 name=value` forms a group with these voters. Options apply to every member. */
   nodes: ({ world, words, named }) => world.form(words, named.get('learners')?.split(',') ?? [], options(named)),
-  /** join 4: an empty member that knows of no one. */
+  /** `join 4` adds an empty member with no configuration. */
   join: ({ world, words, named }) => world.add(words[0]!, new MemoryStorage(), options(named)),
-  /** given 2 1 1 4 term=4 commit=2: its log begins with entries of these terms. */
+  /** `given 2 1 1 4 term=4 commit=2` starts member 2 with a log whose entries have terms 1, 1 and 4. */
   given: ({ world, words: [id, ...terms], named }) => {
     const commit = Number(named.get('commit') ?? 0);
     world.member(id).give(terms.map(Number), { term: Number(named.get('term')), vote: null, commit });
@@ -81,7 +81,7 @@ const commands: Record<string, Command> = {
     for (let n = Number(words[0] ?? 1); n > 0; n--) for (const member of running) member.node.tick();
   },
   propose: ({ world, words: [id, ...data] }) => outcome(world, world.member(id).node.propose(data.map(text))),
-  /** change 1 add-voter:4 remove:3 transition=joint */
+  /** `change 1 add-voter:4 remove:3 transition=joint` proposes a membership change on member 1. */
   change: ({ world, words: [id, ...rest], named }) => {
     const transition = (named.get('transition') ?? 'auto') as 'auto';
     outcome(world, world.member(id).node.proposeConfChange({ type: 'change', changes: changes(rest), transition }));
@@ -89,10 +89,13 @@ const commands: Record<string, Command> = {
   transfer: ({ world, words }) => outcome(world, world.member(words[0]).node.transferLeadership(words[1]!)),
   read: ({ world, words }) => outcome(world, world.member(words[0]).node.readIndex()),
   'report-unreachable': ({ world, words }) => world.member(words[0]).node.reportUnreachable(words[1]!),
-  /** report-snapshot 1 3 failed 7: how the snapshot at 7 fared; without an index, the one under way. */
+  /**
+   * `report-snapshot 1 3 failed 7` reports the outcome of the snapshot at index 7, or of the pending one if no index is
+   * given.
+   */
   'report-snapshot': ({ world, words: [id, to, outcome, index] }) =>
     world.member(id).node.reportSnapshot(to!, outcome as 'sent', index === undefined ? undefined : Number(index)),
-  /** snapshot 1: of what member 1 has applied; the log keeps everything. */
+  /** `snapshot 1` snapshots what member 1 has applied, without compacting its log. */
   snapshot: ({ world, words }) => world.say(`snapshot at ${world.member(words[0]).takeSnapshot()}`),
   compact: ({ world, words }) => world.member(words[0]).storage.compact(Number(words[1])),
   ready: (call) => {
@@ -102,7 +105,7 @@ const commands: Record<string, Command> = {
   deliver: ({ world, words, named }) => {
     world.deliver(words[0]!, named.get('from'), Number(named.get('limit') ?? Infinity));
   },
-  /** round 1 2: each takes what has arrived, then does its work, once. */
+  /** `round 1 2` makes each member receive its messages and then process its Readys, once. */
   round: (call) => {
     for (const id of everyone(call)) {
       call.world.deliver(id);
@@ -110,7 +113,7 @@ const commands: Record<string, Command> = {
     }
   },
   settle: (call) => call.world.settle(everyone(call)),
-  /** async 2: from now on writes of member 2 become durable one by one, with sync. */
+  /** `async 2` makes member 2's writes durable only one at a time, through `sync`. */
   async: ({ world, words }) => void words.forEach((id) => (world.member(id).async = true)),
   sync: ({ world, words }) => {
     const written = world.member(words[0]).sync();
@@ -127,12 +130,15 @@ const commands: Record<string, Command> = {
   },
   crash: ({ world, words }) => words.forEach((id) => world.member(id).crash()),
   restart: ({ world, words }) => words.forEach((id) => world.member(id).restart()),
-  /** cut 3: alone. cut 1->2 2->1: these links only. */
+  /** `cut 3` isolates member 3. `cut 1->2 2->1` cuts only these links. */
   cut: ({ world, words }) => world.set('cut', links(world, words)),
   slow: ({ world, words }) => world.set('slow', links(world, words)),
   heal: ({ world }) => world.heal(),
   drop: ({ world, words }) => words.forEach((link) => world.drop(link)),
-  /** inject {"type": ...}: a message from nowhere: a duplicate, or one that was long under way. at=2: arrives there. */
+  /**
+   * `inject {"type": ...}` delivers an arbitrary message, such as a duplicate or a long-delayed one. `at=2` delivers it
+   * to member 2.
+   */
   inject: ({ world, words, named }) => world.hand(JSON.parse(words.join(' ')) as Message, named.get('at')),
   state: (call) => {
     for (const id of everyone(call)) {

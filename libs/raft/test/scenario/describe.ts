@@ -1,6 +1,6 @@
 import type { Configuration, Entry, Message, Ready, Status } from '@config-guardian/raft';
 
-/** A position is written index@term. */
+/** Formats an entry. A position is written as index@term. */
 export function entryText(entry: Entry): string {
   const at = `${entry.index}@${entry.term}`;
   switch (entry.type) {
@@ -66,7 +66,7 @@ function roundText(round: number): string {
   return round === 0 ? '' : `, read round ${round}`;
 }
 
-/** What a Ready asks of storage; empty when it asks nothing. */
+/** Describes what a Ready needs written to storage. Empty if there is nothing to write. */
 export function writeText(ready: Ready): string {
   const parts: string[] = [];
   if (ready.snapshot !== null) parts.push(`snapshot ${ready.snapshot.index}@${ready.snapshot.term}`);

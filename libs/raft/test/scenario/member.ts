@@ -3,10 +3,10 @@ import type { Configuration, Entry, HardState, RaftOptions, Ready, MemoryStorage
 
 export type MemberOptions = Omit<RaftOptions, 'id' | 'storage' | 'random' | 'applied'>;
 
-/** One member with its disk, driven by hand. */
+/** One member and its disk, driven manually. */
 export class ScenarioMember {
   node: RawNode;
-  /** Writes wait for `sync` instead of being durable at once. */
+  /** If true, writes wait for `sync` instead of being durable immediately. */
   async = false;
   running = true;
   private writes: Ready[] = [];
@@ -21,7 +21,7 @@ export class ScenarioMember {
     this.node = this.boot();
   }
 
-  /** Loses what was not synced; the state machine comes back with what it had applied. */
+  /** Loses unsynced writes. The state machine keeps what it had applied. */
   crash(): void {
     this.running = false;
     this.writes = [];
@@ -32,7 +32,7 @@ export class ScenarioMember {
     this.node = this.boot();
   }
 
-  /** Begins with a log whose entries have these terms. */
+  /** Restarts with a log whose entries have these terms. */
   give(terms: readonly number[], hardState: HardState): void {
     this.storage.append(
       terms.map((term, at) => ({ type: 'command', index: at + 1, term, data: Buffer.from(`t${term}`) })),
@@ -41,7 +41,7 @@ export class ScenarioMember {
     this.restart();
   }
 
-  /** Takes one Ready and does its work, or (async) all but the writing. */
+  /** Takes one Ready and processes it. In async mode, the write is only queued. */
   takeReady(): Ready {
     const ready = this.node.ready();
     if (this.async) this.writes.push(ready);
@@ -54,7 +54,7 @@ export class ScenarioMember {
     return ready;
   }
 
-  /** Makes the oldest waiting write durable. */
+  /** Makes the oldest queued write durable. */
   sync(): Ready | undefined {
     while (this.writes.length > 0) {
       const ready = this.writes.shift()!;
@@ -64,7 +64,7 @@ export class ScenarioMember {
     return undefined;
   }
 
-  /** What the state machine holds: the commands applied since its last snapshot. */
+  /** Describes the state machine: the commands applied since its last snapshot. */
   appliedText(): string {
     const commands = this.applied.flatMap((entry) =>
       entry.type === 'command' ? [Buffer.from(entry.data).toString()] : [],
@@ -88,7 +88,7 @@ export class ScenarioMember {
     if (ready.receipt !== null) this.node.markPersisted(ready.receipt);
   }
 
-  /** Chance that never varies: with an election timeout of 10 ticks member n always waits 10 + n. */
+  /** The random source is fixed: with an election timeout of 10 ticks, member n always waits 10 + n. */
   private boot(): RawNode {
     const { id, storage, options, appliedIndex } = this;
     return new RawNode({ ...options, id, storage, random: () => parseInt(id) / 10, applied: appliedIndex });

@@ -2,14 +2,14 @@ import { runCommand } from './commands';
 import { ScenarioWorld } from './world';
 
 interface Step {
-  /** Comments and blank lines, kept as they are. */
+  /** Comments and blank lines, which are preserved. */
   readonly prose: readonly string[];
   readonly commands: readonly string[];
 }
 
 /**
- * Runs a script and gives it back with its transcript. A step is comments, one command a line, `----`, what happened,
- * and a blank line. Old transcripts are read over, so the same function checks a scenario and writes it anew.
+ * Runs a script and returns it with its transcript. A step consists of comments, one command per line, `----`, the
+ * output, and a blank line. Existing output is ignored, so the same function both checks and regenerates a scenario.
  */
 export function transcribe(script: string): string {
   const world = new ScenarioWorld();

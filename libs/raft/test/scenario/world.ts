@@ -4,11 +4,11 @@ import { entriesText, messageText, writeText } from './describe';
 import { ScenarioMember } from './member';
 import type { MemberOptions } from './member';
 
-/** All members and the network between them. Everything that happens is told to `say`. */
+/** All members and the network between them. Every event is reported to `say`. */
 export class ScenarioWorld {
   readonly members = new Map<string, ScenarioMember>();
   private mail: Message[] = [];
-  /** Links that lose, and links that delay, everything: "1->2". */
+  /** Links that drop, and links that delay, every message. A link is written as "1->2". */
   private readonly cut = new Set<string>();
   private readonly slow = new Set<string>();
   say: (line: string) => void = () => {};
@@ -37,7 +37,7 @@ export class ScenarioWorld {
     this.slow.clear();
   }
 
-  /** All links between these members and all others, or between each pair of two. */
+  /** Returns all links, in both directions, between these members and the others. */
   linksOf(ids: readonly string[]): string[] {
     const others = [...this.members.keys()].filter((id) => !ids.includes(id));
     return ids.flatMap((id) => others.flatMap((other) => [`${id}->${other}`, `${other}->${id}`]));
@@ -59,14 +59,14 @@ export class ScenarioWorld {
     return arriving.length;
   }
 
-  /** Mail between two members disappears. */
+  /** Drops the messages in flight on one link. */
   drop(link: string): void {
     for (const message of this.mail.filter((one) => linkOf(one) === link))
       this.say(`lost ${link} ${messageText(message)}`);
     this.mail = this.mail.filter((message) => linkOf(message) !== link);
   }
 
-  /** Delivers and works until nothing is left to do for these members. */
+  /** Delivers messages and processes Readys until these members have nothing left to do. */
   settle(ids: readonly string[]): void {
     for (let busy = true, rounds = 0; busy; rounds++) {
       if (rounds > 200) throw new Error('this never settles');

@@ -1,29 +1,29 @@
 import { decodeManifest, encodeManifest } from './manifest';
 import { decodePart, encodePart } from './parts';
 
-describe('the name of a snapshot', () => {
+describe('snapshot manifest', () => {
   const manifest = { id: '0'.repeat(32), nodeId: 'n1', files: [{ name: 'current', size: 1, sha256: 'x' }] };
 
-  it('travels as it is', () => {
+  it('round-trips through encoding', () => {
     expect(decodeManifest(encodeManifest(manifest))).toEqual(manifest);
   });
 
   it.each(['../x', '/etc/passwd', '.hidden', 'history', '', 'a/b', 'a'.repeat(200)])(
-    'is refused with a file called %p',
+    'rejects the file name %p',
     (name) => {
       const hostile = encodeManifest({ ...manifest, files: [{ name, size: 1, sha256: 'x' }] });
       expect(() => decodeManifest(hostile)).toThrow(RangeError);
     },
   );
 
-  it.each(['../../x', '', 'ab', 'Z'.repeat(32)])('is refused with the id %p', (id) => {
+  it.each(['../../x', '', 'ab', 'Z'.repeat(32)])('rejects the ID %p', (id) => {
     expect(() => decodeManifest(encodeManifest({ ...manifest, id }))).toThrow(RangeError);
   });
 
-  it('comes in parts that are checked', () => {
+  it('detects a corrupted part', () => {
     const body = encodePart(Buffer.from('a part'), 'next');
     expect(decodePart(body)).toEqual({ part: Buffer.from('a part'), next: 'next' });
     body[body.length - 1]! ^= 1;
-    expect(() => decodePart(body)).toThrow('damaged');
+    expect(() => decodePart(body)).toThrow('corrupted');
   });
 });

@@ -1,4 +1,7 @@
-/** The `data` of the core's Snapshot: which node has the content, and which files belong to it besides the history. */
+/**
+ * The `data` of the core's Snapshot. It names the node that has the content, and lists the files other than the
+ * history.
+ */
 export interface Manifest {
   readonly id: string;
   /** The node that has the content. */
@@ -12,19 +15,22 @@ export interface ManifestFile {
   readonly sha256: string;
 }
 
-/** The name of the file with all parts of the history. */
+/** The name of the file that collects all parts of the history. */
 export const HISTORY_FILE = 'history';
 
 export function encodeManifest(manifest: Manifest): Buffer {
   return Buffer.from(JSON.stringify(manifest));
 }
 
-/** Throws if the data is malformed. Names become file names, so one that leads to another directory is refused. */
+/**
+ * Throws if the data is malformed. Names are used as file names, so any that could escape the directory is rejected.
+ */
 export function decodeManifest(data: Uint8Array): Manifest {
   const { id, nodeId, files } = JSON.parse(Buffer.from(data).toString()) as Record<string, unknown>;
-  if (typeof id !== 'string' || !/^[0-9a-f]{16,64}$/.test(id)) throw new RangeError('the snapshot has no id');
-  if (typeof nodeId !== 'string' || nodeId === '') throw new RangeError('the snapshot names no node');
-  if (!Array.isArray(files)) throw new RangeError('the snapshot names no files');
+  if (typeof id !== 'string' || !/^[0-9a-f]{16,64}$/.test(id))
+    throw new RangeError('the snapshot manifest has no valid ID');
+  if (typeof nodeId !== 'string' || nodeId === '') throw new RangeError('the snapshot manifest has no node ID');
+  if (!Array.isArray(files)) throw new RangeError('the snapshot manifest has no file list');
   return { id, nodeId, files: files.map(fileOf) };
 }
 
@@ -32,6 +38,7 @@ function fileOf(value: { name?: unknown; size?: unknown; sha256?: unknown } | nu
   const { name, size, sha256 } = value ?? {};
   const named = typeof name === 'string' && /^[A-Za-z0-9][A-Za-z0-9._-]{0,99}$/.test(name) && name !== HISTORY_FILE;
   const sized = Number.isSafeInteger(size) && (size as number) >= 0;
-  if (!named || !sized || typeof sha256 !== 'string') throw new RangeError('the snapshot has a malformed file');
+  if (!named || !sized || typeof sha256 !== 'string')
+    throw new RangeError('the snapshot manifest has a malformed file entry');
   return { name, size: size as number, sha256 };
 }

@@ -16,10 +16,13 @@ export interface HistoryRequest {
 
 export type Outcome = 'installed' | 'stale' | 'failed';
 
-/** Bytes of a file in one answer. */
+/** The number of file bytes per response. */
 export const CHUNK_BYTES = 256 << 10;
 
-/** An answer of the bulk lane: length of `next` and CRC-32C of the part (u32 each), `next` as JSON, the part. */
+/**
+ * Encodes a response for the bulk lane: the length of `next` and the part's CRC-32C (u32 each), `next` as JSON, then
+ * the part.
+ */
 export function encodePart(part: Uint8Array, next: string | null = null): Buffer {
   const head = Buffer.from(JSON.stringify(next));
   const out = Buffer.allocUnsafe(8 + head.length + part.byteLength);
@@ -30,12 +33,12 @@ export function encodePart(part: Uint8Array, next: string | null = null): Buffer
   return out;
 }
 
-/** Throws if the part was damaged on its way. */
+/** Throws if the part was corrupted in transit. */
 export function decodePart(body: Uint8Array): { readonly part: Buffer; readonly next: string | null } {
   const bytes = Buffer.from(body.buffer, body.byteOffset, body.byteLength);
   const start = 8 + bytes.readUInt32LE(0);
   const part = bytes.subarray(start);
-  if (crc32c(part) !== bytes.readUInt32LE(4)) throw new RangeError('a part of the snapshot arrived damaged');
+  if (crc32c(part) !== bytes.readUInt32LE(4)) throw new RangeError('a part of the snapshot was corrupted in transit');
   const next: unknown = JSON.parse(bytes.toString('utf8', 8, start));
   if (next !== null && typeof next !== 'string') throw new RangeError('a part of the snapshot is malformed');
   return { part, next };

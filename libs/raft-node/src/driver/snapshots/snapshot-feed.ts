@@ -16,7 +16,7 @@ export interface FeedParts {
   readonly nodeId: string;
   readonly snapshots: StateSnapshots;
   readonly clock: Clock;
-  /** The first index of the log: a snapshot has to include everything before it. */
+  /** Returns the log's first index. A snapshot must include everything before it. */
   readonly logBegins: () => number;
   readonly configurationAt: (index: number) => Configuration | undefined;
   /** Reports the outcome of a snapshot transfer. */
@@ -33,15 +33,15 @@ interface Prepared {
   examinedAt: number;
 }
 
-/** After this time without a request, the transfer to a member ends. */
+/** A transfer is abandoned after this long without a request from the member. */
 const SILENCE_MS = 30_000;
-/** How long unused content is kept, so that a member can continue after a restart. */
+/** How long an unused snapshot is kept, so that a member can resume after a restart. */
 const KEPT_MS = 120_000;
 const RETRY_MS = 5_000;
-/** The longest pause after a part. A part that took longer waited for the disk, which delayed nobody else. */
+/** The maximum pause after a part. A part that took longer was waiting for the disk, which did not delay other work. */
 const MOST_REST_MS = 100;
 
-/** Takes a snapshot when a member needs one, and serves its content to whoever pulls it. */
+/** Takes a snapshot when a member needs one, and serves its content to the members that pull it. */
 export class SnapshotFeed {
   private prepared: Prepared | undefined;
   private taking: { readonly from: number } | undefined;
@@ -51,7 +51,7 @@ export class SnapshotFeed {
 
   constructor(private readonly parts: FeedParts) {}
 
-  /** Deletes content from before the restart, which nobody can request any more. */
+  /** Deletes snapshots from before the restart, which no member can request any more. */
   async begin(): Promise<void> {
     await mkdir(this.parts.directory, { recursive: true });
     for (const name of await readdir(this.parts.directory)) {
@@ -59,7 +59,7 @@ export class SnapshotFeed {
     }
   }
 
-  /** Returns a snapshot; null until one is ready, and then the core asks again. */
+  /** Returns a snapshot, or null if none is ready yet, in which case the core asks again. */
   getOrPrepare(): Snapshot | null {
     const { clock, logBegins } = this.parts;
     const { prepared } = this;
@@ -72,7 +72,7 @@ export class SnapshotFeed {
     return null;
   }
 
-  /** The index after which a receiving member will need the log. */
+  /** The index after which the log must be retained for a member that is receiving the snapshot. */
   get heldIndex(): number | undefined {
     return this.taking?.from ?? this.prepared?.snapshot.index;
   }
@@ -89,14 +89,14 @@ export class SnapshotFeed {
     if (method === 'snapshot/done') return this.done(from, request as { id: string; outcome: Outcome });
     const { prepared } = this;
     if (prepared === undefined || prepared.id !== request.id) {
-      throw new PeerError('snapshot-gone', 'This snapshot is not kept any more.');
+      throw new PeerError('snapshot-gone', 'This snapshot is no longer available.');
     }
     const now = this.parts.clock.monotonic();
     prepared.usedAt = now;
     const fed = this.fed.get(from);
     if (fed !== undefined) fed.heardAt = now;
     const part = await this.part(prepared, method, request);
-    // Spends half of this node's time on the transfer at most; the other half is for clients.
+    // Spend at most half of this node's time on the transfer, leaving the rest for clients.
     const rest = Math.min(MOST_REST_MS, this.parts.clock.monotonic() - now);
     if (rest >= 1) await new Promise<void>((resolve) => this.parts.clock.after(rest, resolve));
     return part;
@@ -111,7 +111,7 @@ export class SnapshotFeed {
       case 'snapshot/alive':
         return nothing;
       default:
-        throw new PeerError('unknown-method', `This node does not know ${method}.`);
+        throw new PeerError('unknown-method', `This node does not support ${method}.`);
     }
   }
 
@@ -141,13 +141,13 @@ export class SnapshotFeed {
       const { index, term } = await snapshots.take(directory);
       const files = await filesIn(directory);
       const configuration = configurationAt(index);
-      if (configuration === undefined) throw new Error(`the members at index ${index} are not known any more`);
+      if (configuration === undefined) throw new Error(`the membership at index ${index} is no longer known`);
       const snapshot = { index, term, configuration, data: encodeManifest({ id, nodeId, files }) };
-      if (this.ended) throw new Error('the node stops');
+      if (this.ended) throw new Error('the node is shutting down');
       this.prepared = { id, directory, snapshot, files, usedAt: clock.monotonic(), examinedAt: -Infinity };
     } catch (error) {
       this.failedAt = clock.monotonic();
-      if (!this.ended) warn(`No snapshot could be taken: ${error instanceof Error ? error.message : String(error)}`);
+      if (!this.ended) warn(`Failed to take a snapshot: ${error instanceof Error ? error.message : String(error)}`);
       await rm(directory, { recursive: true, force: true }).catch(() => undefined);
     } finally {
       this.taking = undefined;
@@ -164,9 +164,9 @@ export class SnapshotFeed {
   }
 
   /**
-   * Checks the files after a member could not use them: if this node's disk has damaged them, every further attempt
-   * would fail as well. Does so only now and then, because it costs as much as taking a snapshot, and a member with a
-   * full disk fails again and again.
+   * Verifies the files after a member could not use them, because if they are corrupt on this node's disk, every retry
+   * would fail too. This is rate-limited: it costs as much as taking a snapshot, and a member with a full disk fails
+   * repeatedly.
    */
   private async examine(prepared: Prepared): Promise<void> {
     const now = this.parts.clock.monotonic();
@@ -174,7 +174,7 @@ export class SnapshotFeed {
     prepared.examinedAt = now;
     const found = await filesIn(prepared.directory).catch(() => []);
     if (this.prepared !== prepared || isDeepStrictEqual(found, prepared.files)) return;
-    this.parts.warn('The snapshot for members that lag behind was damaged on the disk of this node: it takes another.');
+    this.parts.warn("The snapshot for lagging members is corrupt on this node's disk. Taking a new one.");
     this.drop(prepared);
   }
 

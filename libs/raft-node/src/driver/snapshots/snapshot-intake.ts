@@ -14,11 +14,11 @@ export interface IntakeParts {
   readonly consumer: Pick<LogConsumer<unknown>, 'appliedIndex' | 'ready' | 'snapshots'>;
   readonly link: Pick<Transport, 'request'>;
   readonly clock: Clock;
-  /** A crash of the database cannot take back anything up to this index. */
+  /** Returns the index up to which the database would survive a crash. */
   readonly durableIndex: () => number;
   /** Whether the log already contains everything in the snapshot, so that its content is not needed. */
   readonly isCovered: (snapshot: Snapshot) => boolean;
-  /** Passes the message to the core, and processes the result. */
+  /** Passes the message to the core and processes the result. */
   readonly step: (message: SnapshotMessage) => void;
   readonly warn: (message: string) => void;
 }
@@ -27,19 +27,19 @@ interface Coming {
   readonly manifest: Manifest;
   readonly directory: string;
   readonly pull: SnapshotPull;
-  /** The latest message about it: an earlier one may be from an old term. */
+  /** The latest message for this snapshot. An earlier one may be from an old term. */
   message: SnapshotMessage;
   state: 'pulling' | 'complete' | 'installing' | 'installed';
 }
 
 const TELL_MS = 5_000;
-/** The shortest time between two reports of a failure, because the leader offers the snapshot again after each one. */
+/** The minimum time between failure reports, because the leader offers the snapshot again after each one. */
 const FAILURE_MS = 5_000;
 
 /**
- * Delays a snapshot message until its content is here, so that the core never waits halfway. Then the core decides, and
- * this installs what it accepts. One snapshot at a time; the transfer of the same snapshot continues where it stopped,
- * even after a restart.
+ * Holds back a snapshot message until its content has been downloaded, so that the core never has to wait for it. The
+ * core then decides whether to accept the snapshot, and this class installs it. Handles one snapshot at a time. An
+ * interrupted download resumes where it stopped, even after a restart.
  */
 export class SnapshotIntake {
   private coming: Coming | undefined;
@@ -54,7 +54,7 @@ export class SnapshotIntake {
     try {
       manifest = decodeManifest(message.snapshot.data);
     } catch (error) {
-      return warn(`A snapshot cannot be read: ${String(error)}`);
+      return warn(`Failed to read a snapshot manifest: ${String(error)}`);
     }
     if (isCovered(message.snapshot)) {
       step(message);
@@ -70,32 +70,34 @@ export class SnapshotIntake {
     }
   }
 
-  /** The core has accepted the snapshot. */
+  /** Called when the core has accepted the snapshot. */
   handedOut(): void {
     if (this.coming?.state === 'complete') this.coming.state = 'installing';
   }
 
-  /** Resolves when the consumer has it. */
+  /** Resolves when the consumer has installed the snapshot. */
   async install(snapshot: Snapshot): Promise<void> {
     const { coming } = this;
     const { consumer } = this.parts;
     if (coming?.state !== 'installing' || consumer.snapshots === undefined) {
-      throw new Error('A snapshot is to be installed whose content is not here.');
+      throw new Error('Cannot install a snapshot whose content has not been downloaded.');
     }
     const { index, term, configuration } = snapshot;
     await consumer.snapshots.install(coming.directory, { index, term, membership: JSON.stringify(configuration) });
     if (consumer.appliedIndex !== index) {
-      throw new Error(`The consumer stands at ${consumer.appliedIndex} after the snapshot of ${index} was installed.`);
+      throw new Error(
+        `The consumer is at index ${consumer.appliedIndex} after installing the snapshot at index ${index}.`,
+      );
     }
     coming.state = 'installed';
   }
 
-  /** The log continues after the snapshot. */
+  /** Called when the log has been persisted and continues after the snapshot. */
   onSettled(): void {
     if (this.coming?.state === 'installed') this.finish(this.coming, 'installed');
   }
 
-  /** Keeps the sender from ending the transfer during a long installation. */
+  /** Sends keepalives, so that the sender does not abandon the transfer during a long installation. */
   tick(now: number): void {
     if (this.coming?.state !== 'installing' || now - this.toldAt < TELL_MS) return;
     this.toldAt = now;
@@ -115,12 +117,12 @@ export class SnapshotIntake {
     try {
       await removeOthers(parent, manifest.id);
       await pull.run();
-      // Waits here for a slow database, because nothing can wait any more once the core has the snapshot.
+      // Wait for a slow database here, because nothing can wait once the core has the snapshot.
       await consumer.ready();
     } catch (error) {
       if (this.coming !== coming) return;
       this.coming = undefined;
-      warn(`A snapshot did not come: ${error instanceof Error ? error.message : String(error)}`);
+      warn(`Failed to download a snapshot: ${error instanceof Error ? error.message : String(error)}`);
       return this.onFailure(manifest);
     }
     if (this.coming !== coming) return;
@@ -128,7 +130,7 @@ export class SnapshotIntake {
     this.offer(coming);
   }
 
-  /** Without a pause, a failure such as a full disk would repeat ten times a second. */
+  /** Without a delay, a failure such as a full disk would repeat ten times a second. */
   private onFailure(manifest: Manifest): void {
     const { clock } = this.parts;
     const now = clock.monotonic();
@@ -152,14 +154,14 @@ export class SnapshotIntake {
     this.request(manifest, 'snapshot/done', { outcome });
   }
 
-  /** If this message is lost, the sender ends the transfer later, because it hears nothing more. */
+  /** If this request is lost, the sender eventually times the transfer out. */
   private request({ nodeId, id }: Manifest, method: string, fields: object): void {
     const body = Buffer.from(JSON.stringify({ id, ...fields }));
     this.parts.link.request(nodeId, method, body, { timeoutMs: TELL_MS, lane: 'bulk' }).catch(() => undefined);
   }
 }
 
-/** The state may have changed during the call, which the compiler does not know. */
+/** Rereads the state, which may have changed during a call without the compiler knowing. */
 const stateOf = ({ state }: Coming): Coming['state'] => state;
 
 async function removeOthers(directory: string, id: string | undefined): Promise<void> {

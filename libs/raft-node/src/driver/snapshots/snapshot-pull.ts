@@ -11,15 +11,15 @@ import { decodePart, sha256Of } from './parts';
 
 export interface PullParts {
   readonly manifest: Manifest;
-  /** The directory for the content. */
+  /** The directory to download into. */
   readonly directory: string;
-  /** A crash of the database cannot take back anything up to this index, so only the history after it is requested. */
+  /** The database would survive a crash up to this index, so only the history after it is requested. */
   readonly after: number;
   readonly link: Pick<Transport, 'request'>;
   readonly clock: Clock;
 }
 
-/** How much of the history is here. Stored beside the content, so that the transfer continues after a restart. */
+/** How much history has been downloaded. Stored alongside the content, so that the download resumes after a restart. */
 interface HistoryProgress {
   readonly after: number;
   readonly bytes: number;
@@ -30,10 +30,10 @@ interface HistoryProgress {
 const REQUEST_MS = 5_000;
 const FIRST_PAUSE_MS = 100;
 const LONGEST_PAUSE_MS = 2_000;
-/** After this time without progress, the sender counts as lost. */
+/** The sender is considered lost after this long without progress. */
 const PATIENCE_MS = 60_000;
 
-/** Fetches the content of one snapshot, part by part; what is there already is not fetched again. */
+/** Downloads one snapshot part by part, skipping what has already been downloaded. */
 export class SnapshotPull {
   private cancelled = false;
   private readonly room: DiskSpaceGuard;
@@ -62,11 +62,11 @@ export class SnapshotPull {
     if ((await sizeOf(path)) > file.size) await rm(path);
     await this.fetch(path, file);
     if ((await sha256Of(path)) === file.sha256) return;
-    // After a loss of power, a file may have the right length and the wrong bytes.
+    // After a power loss, a file can have the right length but the wrong content.
     await rm(path);
     await this.fetch(path, file);
     if ((await sha256Of(path)) !== file.sha256)
-      throw new Error(`${file.name} of the snapshot is not what was announced`);
+      throw new Error(`snapshot file ${file.name} does not match its checksum`);
   }
 
   private async fetch(path: string, { name, size }: ManifestFile): Promise<void> {
@@ -74,7 +74,7 @@ export class SnapshotPull {
     await appending(path, async (out) => {
       for (let offset = (await out.stat()).size; offset < size;) {
         const { part } = await this.ask('snapshot/chunk', { id, file: name, offset });
-        if (part.length === 0) throw new Error(`${name} of the snapshot ends at ${offset} of ${size} bytes`);
+        if (part.length === 0) throw new Error(`snapshot file ${name} ends at byte ${offset} of ${size}`);
         await this.room.reserve(part.length);
         await out.write(part);
         offset += part.length;
@@ -107,7 +107,7 @@ export class SnapshotPull {
     try {
       const kept = JSON.parse(await readFile(SnapshotPull.progressFile(directory), 'utf8')) as HistoryProgress;
       const held = await sizeOf(join(directory, HISTORY_FILE));
-      // If the database has lost commits since, it needs earlier history than the transfer began with.
+      // If the database has lost commits since the download started, it needs history from an earlier index.
       return kept.after <= after && kept.bytes <= held ? kept : fresh;
     } catch {
       return fresh;
@@ -120,13 +120,13 @@ export class SnapshotPull {
     await rename(`${path}.draft`, path);
   }
 
-  /** Repeats the request until there is an answer, because connections break and the node may restart. */
+  /** Retries until there is a response, because connections can break and the sender may restart. */
   private async ask(method: string, request: object): Promise<ReturnType<typeof decodePart>> {
     const { link, clock, manifest } = this.parts;
     const body = Buffer.from(JSON.stringify(request));
     const from = clock.monotonic();
     for (let pause = FIRST_PAUSE_MS; ; pause = Math.min(2 * pause, LONGEST_PAUSE_MS)) {
-      if (this.cancelled) throw new Error('another snapshot took its place');
+      if (this.cancelled) throw new Error('superseded by another snapshot');
       try {
         return decodePart(await link.request(manifest.nodeId, method, body, { timeoutMs: REQUEST_MS, lane: 'bulk' }));
       } catch (error) {

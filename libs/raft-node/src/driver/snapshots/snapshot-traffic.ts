@@ -22,7 +22,7 @@ export interface TrafficParts {
   readonly warn: (message: string) => void;
 }
 
-/** Sends snapshots of this member to others, and receives theirs. */
+/** Sends this member's snapshots to other members, and receives theirs. */
 export class SnapshotTraffic {
   private readonly feed: SnapshotFeed | undefined;
   private readonly intake: SnapshotIntake | undefined;
@@ -77,7 +77,7 @@ export class SnapshotTraffic {
 
   install(snapshot: Snapshot): Promise<void> {
     if (this.intake !== undefined) return this.intake.install(snapshot);
-    return Promise.reject(new Error('This node can install no snapshot.'));
+    return Promise.reject(new Error('This node cannot install snapshots.'));
   }
 
   onSettled(): void {
@@ -94,7 +94,7 @@ export class SnapshotTraffic {
     this.intake?.end();
   }
 
-  /** Waits for the next turn of the event loop, because it is also called in the middle of a turn of the core. */
+  /** Deferred to the next event loop turn, because this can be called in the middle of a turn of the core. */
   private report(member: MemberId, outcome: 'sent' | 'failed', index: number): void {
     setImmediate(() => this.parts.loop.change(() => this.parts.node.reportSnapshot(member, outcome, index)));
   }

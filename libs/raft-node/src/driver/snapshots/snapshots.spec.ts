@@ -24,7 +24,7 @@ function withSnapshots(node: ClusterNode): FileSnapshots {
   return snapshots;
 }
 
-/** Three nodes, of which one is down and needs older entries than the log still has. */
+/** Three nodes, one of which is down and needs entries that the log has already compacted. */
 async function aLaggard(): Promise<{ world: Cluster; laggard: ClusterNode; snapshots: FileSnapshots }> {
   const world = new Cluster({ snapshotsIn: root, limits: { keptEntries: 4, segmentBytes: 4096 } });
   for (let n = 0; n < 3; n += 1) withSnapshots(world.addNode());
@@ -63,8 +63,8 @@ async function untilCaughtUp(world: Cluster, laggard: ClusterNode): Promise<void
 const kept = (node: ClusterNode): string[] =>
   existsSync(node.snapshotsDirectory) ? readdirSync(node.snapshotsDirectory) : [];
 
-describe('a member that needs what the log no longer holds', () => {
-  it('fetches a snapshot, installs it, and goes on with the log', async () => {
+describe('a member that needs compacted entries', () => {
+  it('downloads a snapshot, installs it, and continues from the log', async () => {
     const { world, laggard, snapshots } = await aLaggard();
     expect(world.leader!.log.status().firstIndex).toBeGreaterThan(30);
     await laggard.restart();
@@ -73,15 +73,15 @@ describe('a member that needs what the log no longer holds', () => {
     await write(world, 3);
     await world.clock.settled(laggard.log.propose(bytes('from the laggard')));
     await untilCaughtUp(world, laggard);
-    await world.clock.until('the copies are gone', () => kept(laggard).length === 0);
-    await world.clock.until('the leader drops it when nobody asks', () => kept(world.leader!).length === 0, 200_000);
+    await world.clock.until('the downloaded files are deleted', () => kept(laggard).length === 0);
+    await world.clock.until('the leader deletes the unused snapshot', () => kept(world.leader!).length === 0, 200_000);
     await laggard.crash('power');
     await laggard.restart();
     await untilCaughtUp(world, laggard);
     expect(snapshots.installs).toHaveLength(1);
   });
 
-  it('gets the history after what its database holds, part by part', async () => {
+  it('downloads only the history that its database lacks, part by part', async () => {
     const { world, laggard } = await aLaggard();
     await laggard.restart();
     await untilCaughtUp(world, laggard);
@@ -90,7 +90,7 @@ describe('a member that needs what the log no longer holds', () => {
     expect(historyRequests).toHaveLength(8);
   });
 
-  it('goes on where it stopped when requests get lost, and reads nothing twice', async () => {
+  it('resumes after lost requests without reading anything twice', async () => {
     const { world, laggard, snapshots } = await aLaggard();
     let asked = 0;
     world.network.swallows = (_from, _to, what) => what.startsWith('snapshot/') && (asked += 1) % 7 === 0;
@@ -100,12 +100,12 @@ describe('a member that needs what the log no longer holds', () => {
     expect(new Set(snapshotsOf.get(world.leader!)!.historyRequests).size).toBe(8);
   });
 
-  it('goes on where it stopped in another life', async () => {
+  it('resumes the download after a restart', async () => {
     const { world, laggard, snapshots } = await aLaggard();
     let parts = 0;
     world.network.swallows = (_from, _to, what) => what === 'snapshot/history:answer' && (parts += 1) > 3;
     await laggard.restart();
-    await world.clock.until('a part of the history is here', () => parts > 3, 60_000);
+    await world.clock.until('part of the history has arrived', () => parts > 3, 60_000);
     await laggard.crash();
     world.network.swallows = () => false;
     const leader = snapshotsOf.get(world.leader!)!;
@@ -118,16 +118,16 @@ describe('a member that needs what the log no longer holds', () => {
     expect(snapshots.installs).toHaveLength(1);
   });
 
-  it('fetches anew what it had and what is not what was announced', async () => {
+  it('downloads a file again if its checksum does not match', async () => {
     const { world, laggard, snapshots } = await aLaggard();
     let parts = 0;
     world.network.swallows = (_from, _to, what) => what === 'snapshot/history:answer' && (parts += 1) > 1;
     await laggard.restart();
-    await world.clock.until('a part of the history is here', () => parts > 1, 60_000);
+    await world.clock.until('part of the history has arrived', () => parts > 1, 60_000);
     await laggard.crash();
     world.network.swallows = () => false;
     const [directory] = kept(laggard).filter((name) => !name.endsWith('.json'));
-    // As a loss of power may leave it: the length is right, the bytes are not.
+    // Simulate a power loss: the file has the right length but the wrong content.
     truncateSync(join(laggard.snapshotsDirectory, directory!, 'ballast'), 10);
     truncateSync(join(laggard.snapshotsDirectory, directory!, 'ballast'), 1_000_000);
     await laggard.restart();
@@ -135,25 +135,25 @@ describe('a member that needs what the log no longer holds', () => {
     expect(snapshots.installs).toHaveLength(1);
   });
 
-  it('gets another when the disk of the leader has damaged the first', async () => {
+  it("gets a new snapshot if the first one is corrupt on the leader's disk", async () => {
     const { world, laggard, snapshots } = await aLaggard();
     const leader = world.leader!;
     world.network.swallows = (_from, _to, what) => what === 'snapshot/chunk';
     await laggard.restart();
-    await world.clock.until('it has begun', () => (world.network.sent['snapshot/chunk'] ?? 0) > 0, 60_000);
+    await world.clock.until('the download has started', () => (world.network.sent['snapshot/chunk'] ?? 0) > 0, 60_000);
     truncateSync(join(leader.snapshotsDirectory, kept(leader)[0]!, 'ballast'), 10);
     world.network.swallows = () => false;
     await untilCaughtUp(world, laggard);
     expect([snapshots.installs.length, snapshotsOf.get(leader)!.taken]).toEqual([1, 2]);
-    expect(leader.warnings).toEqual([expect.stringMatching(/was damaged on the disk of this node/)]);
+    expect(leader.warnings).toEqual([expect.stringMatching(/is corrupt on this node's disk/)]);
   });
 
-  it('has no more than a try in five seconds when it cannot keep what comes', async () => {
+  it('retries at most every five seconds if it cannot store the download', async () => {
     const { world, laggard, snapshots } = await aLaggard();
     await laggard.restart();
     rmSync(laggard.snapshotsDirectory, { recursive: true });
     writeFileSync(laggard.snapshotsDirectory, 'in the way');
-    await world.clock.until('it has failed', () => laggard.warnings.length > 0, 60_000);
+    await world.clock.until('the download has failed', () => laggard.warnings.length > 0, 60_000);
     await world.clock.advance(20_000);
     expect(laggard.warnings.length).toBeLessThanOrEqual(6);
     rmSync(laggard.snapshotsDirectory);
@@ -161,7 +161,7 @@ describe('a member that needs what the log no longer holds', () => {
     expect(snapshots.installs).toHaveLength(1);
   });
 
-  it('puts it into its database when that takes something again, and not before', async () => {
+  it('installs the snapshot only once its database accepts writes again', async () => {
     const { world, laggard, snapshots } = await aLaggard();
     const restarted = laggard.restart();
     laggard.consumer.close();
@@ -173,21 +173,29 @@ describe('a member that needs what the log no longer holds', () => {
     expect([snapshots.installs.length, snapshotsOf.get(world.leader!)!.taken]).toEqual([1, 1]);
   });
 
-  it('takes the snapshot of the next leader when the first is lost in the middle', async () => {
+  it("downloads the next leader's snapshot if the leader fails mid-transfer", async () => {
     const { world, laggard, snapshots } = await aLaggard();
     const old = world.leader!;
     world.network.swallows = (_from, _to, what) => what === 'snapshot/history';
     await laggard.restart();
-    await world.clock.until('it has begun', () => (world.network.sent['snapshot/history'] ?? 0) > 0, 60_000);
+    await world.clock.until(
+      'the download has started',
+      () => (world.network.sent['snapshot/history'] ?? 0) > 0,
+      60_000,
+    );
     await old.crash();
     world.network.swallows = () => false;
-    await world.clock.until('another leads', () => world.leader !== undefined && world.leader !== old, 60_000);
+    await world.clock.until(
+      'another node is the leader',
+      () => world.leader !== undefined && world.leader !== old,
+      60_000,
+    );
     await untilCaughtUp(world, laggard);
     expect(snapshots.installs).toHaveLength(1);
     expect(snapshotsOf.get(world.leader!)!.taken).toBe(1);
   });
 
-  it('leaves a snapshot that the log has overtaken meanwhile', async () => {
+  it('ignores a snapshot that its log has already passed', async () => {
     const { world, laggard, snapshots } = await aLaggard();
     const leader = world.leader!;
     await laggard.restart();
@@ -205,7 +213,7 @@ describe('a member that needs what the log no longer holds', () => {
     expect(laggard.fatal).toEqual([]);
   });
 
-  it.each(['before', 'after'] as const)('comes back when it dies %s the database has the snapshot', async (moment) => {
+  it.each(['before', 'after'] as const)('recovers from a crash %s the database has the snapshot', async (moment) => {
     const { world, laggard, snapshots } = await aLaggard();
     let reached = false;
     const dies = async (): Promise<void> => {
@@ -215,7 +223,7 @@ describe('a member that needs what the log no longer holds', () => {
     if (moment === 'before') snapshots.beforeInstall = dies;
     else snapshots.afterInstall = dies;
     await laggard.restart();
-    await world.clock.until('it installs', () => reached, 60_000);
+    await world.clock.until('the installation has started', () => reached, 60_000);
     await laggard.crash('power');
     snapshots.beforeInstall = snapshots.afterInstall = () => Promise.resolve();
     await laggard.open(configuration([]));
@@ -228,7 +236,7 @@ describe('a member that needs what the log no longer holds', () => {
     expect(laggard.fatal).toEqual([]);
   });
 
-  it('is fed by a leader that died while it took a snapshot, once it is back', async () => {
+  it('catches up after the leader crashes while taking a snapshot', async () => {
     const { world, laggard } = await aLaggard();
     const leader = world.leader!;
     const source = snapshotsOf.get(leader)!;
@@ -238,32 +246,36 @@ describe('a member that needs what the log no longer holds', () => {
       await new Promise(() => undefined);
     };
     await laggard.restart();
-    await world.clock.until('it takes one', () => reached, 60_000);
+    await world.clock.until('the leader is taking a snapshot', () => reached, 60_000);
     await leader.crash();
     source.beforeTake = () => Promise.resolve();
     await leader.restart();
     expect(kept(leader)).toEqual([]);
-    await world.clock.until('somebody leads', () => world.leader !== undefined, 60_000);
+    await world.clock.until('there is a leader', () => world.leader !== undefined, 60_000);
     await untilCaughtUp(world, laggard);
   });
 
-  it('waits while no snapshot can be taken, and is told why', async () => {
+  it('waits while the leader cannot take a snapshot, and the leader logs why', async () => {
     const { world, laggard } = await aLaggard();
     const leader = world.leader!;
     const source = snapshotsOf.get(leader)!;
-    source.beforeTake = () => Promise.reject(new Error('the database is away'));
+    source.beforeTake = () => Promise.reject(new Error('the database is unavailable'));
     await laggard.restart();
-    await world.clock.until('it failed', () => leader.warnings.length > 0, 60_000);
-    expect(leader.warnings[0]).toBe('No snapshot could be taken: the database is away');
+    await world.clock.until('the snapshot has failed', () => leader.warnings.length > 0, 60_000);
+    expect(leader.warnings[0]).toBe('Failed to take a snapshot: the database is unavailable');
     source.beforeTake = () => Promise.resolve();
     await untilCaughtUp(world, laggard);
   });
 
-  it('keeps what it needs of the log while it is fed, although the leader releases it', async () => {
+  it('makes the leader retain the entries after the snapshot during the transfer', async () => {
     const { world, laggard, snapshots } = await aLaggard();
     world.network.swallows = (_from, _to, what) => what === 'snapshot/history';
     await laggard.restart();
-    await world.clock.until('it has begun', () => (world.network.sent['snapshot/history'] ?? 0) > 0, 60_000);
+    await world.clock.until(
+      'the download has started',
+      () => (world.network.sent['snapshot/history'] ?? 0) > 0,
+      60_000,
+    );
     const { index } = { index: world.leader!.consumer.appliedIndex };
     await write(world, 30);
     expect(world.leader!.log.status().firstIndex).toBeLessThanOrEqual(index + 1);
@@ -275,7 +287,7 @@ describe('a member that needs what the log no longer holds', () => {
     expect(world.leader!.log.status().firstIndex).toBeGreaterThan(index + 10);
   });
 
-  it('answers what it had proposed, whose entries are inside the snapshot', async () => {
+  it('resolves its own proposals whose entries are covered by the snapshot', async () => {
     const world = await aCluster(3, { snapshotsIn: root, limits: { keptEntries: 4, segmentBytes: 4096 } });
     for (const node of world.nodes) withSnapshots(node);
     for (const node of world.nodes) await node.stop();
