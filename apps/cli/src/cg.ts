@@ -5,11 +5,12 @@ import { runUnderInit } from './programs/init-process';
 import { run } from './run';
 
 disableDebuggerSignal();
-// Options may precede the command's name. An init does no harm if the word turns out to be an argument.
+// Options may precede the command name, so search all arguments. An init process is harmless if the match is only an
+// argument.
 if (process.argv.includes('agent') || process.argv.includes('run')) runUnderInit();
 
 void run(process.argv.slice(2), async (given) =>
-  // The agent stays for months, so it loads nothing that only the others need.
+  // The agent runs for months, so it does not load the other commands.
   given[0] === 'agent'
     ? anEmptyProgram().addCommand(agentCommand())
     : (await import('./program.later.js')).completedProgram(given),

@@ -7,6 +7,7 @@ import { logoutCommand } from './account/logout.command';
 import { whoamiCommand } from './account/whoami.command';
 import { agentCommand } from './agent/agent.command';
 import { anEmptyProgram } from './command-line/a-command';
+import { withExamples } from './command-line/examples';
 import { addCompletion } from './completion/completion';
 import { compareCommand } from './configs/compare-configs.command';
 import { deleteCommand } from './configs/delete-config.command';
@@ -37,13 +38,21 @@ import { runCommand } from './programs/run-program.command';
 import { waitCommand } from './programs/wait-for-version.command';
 
 const groups: Readonly<Record<string, readonly (() => Command)[]>> = {
-  'Account:': [loginCommand, logoutCommand, whoamiCommand],
-  'Read:': [listCommand, getCommand, historyCommand, activityCommand, compareCommand, watchCommand],
-  'Change:': [setCommand, editCommand, replaceCommand, undoCommand, rollbackCommand, deleteCommand, secretCommand],
-  'Approve:': [requestsCommand, approveCommand, rejectCommand, publishCommand, withdrawCommand],
-  'Git:': [pullCommand, diffCommand, applyCommand],
+  'Authentication:': [loginCommand, logoutCommand, whoamiCommand],
+  'Reading configs:': [listCommand, getCommand, historyCommand, activityCommand, compareCommand, watchCommand],
+  'Changing configs:': [
+    setCommand,
+    editCommand,
+    replaceCommand,
+    undoCommand,
+    rollbackCommand,
+    deleteCommand,
+    secretCommand,
+  ],
+  'Change requests:': [requestsCommand, approveCommand, rejectCommand, publishCommand, withdrawCommand],
+  'GitOps:': [pullCommand, diffCommand, applyCommand],
   'Environments:': [environmentsCommand, promoteCommand],
-  'Administer:': [
+  'Administration:': [
     projectCommand,
     protectCommand,
     schemaCommand,
@@ -52,23 +61,28 @@ const groups: Readonly<Record<string, readonly (() => Command)[]>> = {
     tokenCommand,
     webhookCommand,
   ],
-  'Develop:': [runCommand, typesCommand, waitCommand],
-  'Run services:': [agentCommand],
+  'Development:': [runCommand, typesCommand, waitCommand],
+  'Sidecar:': [agentCommand],
 };
 
+const examples = ['cg login https://config.example.com', 'cg list -p shop', "cg set 'checkout#/port' 9090 -p shop"];
+
 export function program(): Command {
-  const all = anEmptyProgram()
-    .description('See, change and ship configs of Config Guardian.')
-    .showHelpAfterError('cg --help lists the commands.')
-    .addHelpText('after', '\nExit codes: 0 fine, 1 differs or invalid, 2 failed, 4 log in first, 130 ended by Ctrl-C.');
+  const all = withExamples(anEmptyProgram(), examples)
+    .description('Manage Config Guardian from the command line.')
+    .showHelpAfterError('Run `cg --help` to list the commands.')
+    .addHelpText(
+      'after',
+      '\nExit codes: 0 success, 1 differences or invalid content, 2 error, 4 login required, 130 interrupted.',
+    );
   for (const [heading, commands] of Object.entries(groups)) {
     all.commandsGroup(heading);
     for (const command of commands) all.addCommand(command());
   }
-  return all.commandsGroup('Shell:');
+  return all.commandsGroup('Shell:').helpCommand('help [command]', 'Show help for a command');
 }
 
-/** The same with what shells ask for when somebody presses Tab. */
+/** Builds the program with shell completion. */
 export async function completedProgram(given: readonly string[]): Promise<Command> {
   const all = program();
   await addCompletion(all, given);

@@ -10,14 +10,14 @@ import { printMessage } from './command-line/terminal-text';
 import { Mistake } from './files/file-format';
 import { describeSystemError } from './files/system-error';
 
-/** Gives the commands that the words may need. */
+/** Loads the commands that these arguments may need. */
 type Load = (given: readonly string[]) => Promise<Command>;
 
-/** Runs a command. Data goes to stdout, the reason of a failure to stderr. */
+/** Runs a command. Data goes to stdout and errors go to stderr. */
 export async function run(given: readonly string[], program: Load): Promise<void> {
   endBySignals();
   endWithoutOutput();
-  // A message that nobody reads any more must not stop the work halfway.
+  // A closed stderr must not abort the command halfway.
   process.stderr.on('error', () => undefined);
   try {
     const all = await program(given);
@@ -25,7 +25,7 @@ export async function run(given: readonly string[], program: Load): Promise<void
     else await all.parseAsync(given[0] === '--version' ? ['-V'] : given, { from: 'user' });
   } catch (error) {
     if (error instanceof CommanderError) {
-      // Commander has printed the message already. It also ends --help and --version with an error.
+      // Commander has already printed the message. It also throws for --help and --version.
       process.exitCode = error.exitCode === 0 ? 0 : exitCodes.failed;
       return;
     }
@@ -44,7 +44,7 @@ function describeFailure(error: unknown): readonly [message: Lines, exitCode: nu
     return [error.lines, error.isOfContent ? exitCodes.differs : exitCodes.failed];
   }
   if (!(error instanceof Error)) return [String(error), exitCodes.failed];
-  // An error of the system, such as a file without rights: a stack would not help.
+  // A stack trace would not help with a system error such as EACCES.
   const isOfSystem = (error as NodeJS.ErrnoException).code !== undefined;
   return [isOfSystem ? describeSystemError(error) : (error.stack ?? error.message).split('\n'), exitCodes.failed];
 }

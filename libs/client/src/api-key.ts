@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
 
-/** Holds the API key, and reads it again when the nodes refuse it, because it may have been replaced. */
+/** Holds the API key, and reloads it when a node rejects it, in case it was rotated. */
 export class ApiKey {
   #current: string | undefined;
   #accepted: string | undefined;
-  /** The project of the present key, as a node has told it. */
+  /** The current key's project, as reported by a node. */
   #told: { readonly apiKey: string | undefined; readonly project: string } | undefined;
 
   constructor(
@@ -12,23 +12,23 @@ export class ApiKey {
     private readonly warn: (message: string) => void,
   ) {}
 
-  /** Rejects with the error of the last attempt while no attempt has succeeded. */
+  /** Loads the key on first use. Until that succeeds, each call retries and rejects with the error. */
   async current(): Promise<string> {
     return (this.#current ??= await this.read());
   }
 
-  /** Reads the key again. Resolves with true if it is another one now. */
+  /** Reloads the key. Resolves with true if it has changed. */
   async renew(): Promise<boolean> {
     const before = this.#current;
     try {
       this.#current = await this.read();
     } catch (error) {
-      this.warn(`The API key cannot be read again: ${error instanceof Error ? error.message : error}`);
+      this.warn(`Cannot reload the API key: ${error instanceof Error ? error.message : error}`);
     }
     return this.#current !== before;
   }
 
-  /** Called when a node has accepted the key. Returns true the first time. */
+  /** Records that a node has accepted the key. Returns true the first time for each key. */
   accept(): boolean {
     const isFirst = this.#accepted !== this.#current;
     this.#accepted = this.#current;
@@ -36,15 +36,15 @@ export class ApiKey {
   }
 
   /**
-   * What stands for the project of the key: a later key of the same project gives the same, and that of another one does
-   * not. Keys of older nodes do not show their project; until a node has told it, such a key stands for itself.
+   * Returns an identifier of the key's project that is stable across key rotation. Keys issued by older nodes do not
+   * encode their project, so the key's hash is used until a node reports it.
    */
   async project(): Promise<string> {
     const apiKey = await this.current();
     return this.#told?.apiKey === apiKey ? this.#told.project : (markPattern.exec(apiKey)?.[1] ?? hashOf(apiKey));
   }
 
-  /** Keeps what a node, or a file of this key, says about its project. */
+  /** Records the project that a node, or this key's cache file, reports. */
   learnProject(project: string): void {
     this.#told = { apiKey: this.#current, project };
   }
@@ -55,7 +55,7 @@ export class ApiKey {
   }
 }
 
-/** All keys of a project begin with the same mark. */
+/** All keys of a project share this prefix. */
 const markPattern = /^cfg_([0-9a-f]{12})/;
 
 const hashOf = (apiKey: string): string => createHash('sha256').update(apiKey).digest('hex');

@@ -1,8 +1,8 @@
 import type { LiveValues } from './live-values';
 
 /**
- * The log index up to which the service has applied everything: that of the values, because listeners are called at once, or
- * with `saysApplied` what the service has said.
+ * The log index up to which the service has applied every change. By default this is the index of the values, because
+ * listeners run synchronously. With `saysApplied`, it is the index that the service has confirmed.
  */
 export class AppliedIndex {
   #said = 0;
@@ -17,11 +17,11 @@ export class AppliedIndex {
     const { index, changedAt, history } = this.values;
     if (!this.isSaid) return index;
     const said = this.#history === history ? this.#said : 0;
-    // Nothing has changed here since: what came later is applied without a word.
+    // If no value has changed since the confirmed index, later indexes need no confirmation.
     return said >= changedAt ? index : said;
   }
 
-  /** An index that the values have not reached is of another history, which a restored backup has ended. */
+  /** Ignores an index that is ahead of the values: it belongs to the history from before a backup was restored. */
   say(index: number): void {
     if (index > this.values.index) return;
     this.#said = index;

@@ -7,12 +7,12 @@ import { Refused } from './node-requests';
 import type { Nodes } from './nodes';
 import type { Settings } from './options';
 
-/** Changes within a short time are reported together, and the clients of a project do not all report at the same moment. */
+/** A random delay batches changes that are close together, and keeps a project's clients from all reporting at once. */
 const [soonMs, againMs] = [1_000, 10_000];
 const patienceMs = 5_000;
 const goodbyeMs = 3_000;
 
-/** Reports the identity of this client, and what it has applied. */
+/** Reports this client's identity and applied index to the cluster. */
 export class AppliedReports {
   readonly #client = randomBytes(8).toString('hex');
   readonly #abort = new AbortController();
@@ -29,14 +29,14 @@ export class AppliedReports {
     private readonly applied: AppliedIndex,
   ) {}
 
-  /** The headers for the stream. */
+  /** The headers to send with the watch request. */
   get headers(): Readonly<Record<string, string>> {
     const { app, instance } = this.settings;
     return {
       'X-Config-App': encodeURIComponent(app),
       'X-Config-Instance': encodeURIComponent(instance),
       'X-Config-Client': this.#client,
-      // Otherwise a node takes what the client knows for applied.
+      // Without this header, a node assumes that everything the client has received is applied.
       ...(this.applied.isSaid && { 'X-Config-Applied': String(this.applied.value) }),
     };
   }
@@ -47,7 +47,10 @@ export class AppliedReports {
     if (!this.#isUnderWay) this.#schedule(soonMs * this.surroundings.random());
   }
 
-  /** Reports the end of this instance. Gives up after three seconds: then the nodes list it as lost for a while. */
+  /**
+   * Reports that this instance is shutting down. Gives up after three seconds, in which case the nodes list it as lost
+   * for a while.
+   */
   async sayGoodbye(): Promise<void> {
     this.#abort.abort();
     this.#cancel();

@@ -1,12 +1,12 @@
 const [shortestMs, longestMs] = [1_000, 10_000];
 
-/** Growing, random pauses between attempts, so that clients that lost the same node do not all return at once. */
+/** Exponential backoff with jitter, so that clients that lost the same node do not all reconnect at once. */
 export class BackOff {
   #failures = 0;
 
   constructor(private readonly random: () => number) {}
 
-  /** A random pause: from one second up to two, then up to four, eight, and ten. */
+  /** Returns a random delay of at least one second. The upper bound grows through 2, 4, 8 and 10 seconds. */
   next(): number {
     this.#failures += 1;
     const mostMs = Math.min(longestMs, shortestMs * 2 ** this.#failures);

@@ -6,12 +6,12 @@ import type { Clock } from './clock';
 import type { LiveValues, ProjectValues } from './live-values';
 import { parseProject } from './received-config';
 
-/** The first line of the file. The second one is what `GET /v1/read` answers. */
+/** The first line of the file. The second line has the format of a `GET /v1/read` response. */
 interface Head {
   readonly format: 1;
   /** SHA-256 of the API key. */
   readonly apiKey: string;
-  /** See `ApiKey.project`. Files of older releases do not have it. */
+  /** See `ApiKey.project`. Absent in files written by older releases. */
   readonly project?: string;
   readonly keys: readonly string[] | null;
   /** When the values were last confirmed as current, in milliseconds since the epoch. */
@@ -21,13 +21,13 @@ interface Head {
 }
 
 const writeAfterMs = 1_000;
-/** Longer than any write takes. */
+/** A temporary file older than this is abandoned: no write takes that long. */
 const leftOverMs = 60_000;
 const hashOf = (text: string): string => createHash('sha256').update(text).digest('hex');
 
 /**
- * Stores the values on disk, for a start while no node is reachable. Values and index belong together, so they are replaced
- * in one step.
+ * Stores the values on disk, so that a service can start while no node is reachable. The values and their index are
+ * replaced atomically.
  */
 export class CacheFile {
   #cancel: (() => void) | undefined;
@@ -42,29 +42,29 @@ export class CacheFile {
     private readonly warn: (message: string) => void,
   ) {}
 
-  /** Undefined if there is no usable file. */
+  /** Returns undefined if there is no usable file. */
   async read(): Promise<ProjectValues | undefined> {
     try {
       return await this.#parse(await readFile(this.path, 'utf8'));
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
-      this.warn(`The cache file ${this.path} is passed over: ${messageOf(error)}`);
+      this.warn(`Ignoring the cache file ${this.path}: ${messageOf(error)}`);
       return undefined;
     }
   }
 
-  /** Writes soon: changes within a short time are written together. */
+  /** Schedules a write, so that changes in quick succession are written together. */
   save(values: LiveValues): void {
     this.#cancel ??= this.clock.after(writeAfterMs, () => void this.flush(values));
   }
 
-  /** Resolves when the values are on disk, or after a warning that says why not. */
+  /** Resolves once the values are on disk. A failure is logged as a warning. */
   flush(values: LiveValues): Promise<void> {
     this.#cancel?.();
     this.#cancel = undefined;
     this.#writing = this.#writing
       .then(() => this.#write(values))
-      .catch((error: unknown) => this.warn(`The cache file ${this.path} cannot be written: ${messageOf(error)}`));
+      .catch((error: unknown) => this.warn(`Cannot write the cache file ${this.path}: ${messageOf(error)}`));
     return this.#writing;
   }
 
@@ -72,15 +72,15 @@ export class CacheFile {
     const end = text.indexOf('\n');
     const body = text.slice(end + 1);
     const head = headIn(text.slice(0, Math.max(end, 0)));
-    if (!head || head.hash !== hashOf(body)) throw new Error('it is damaged, or was not written by this library');
-    // The key may have been replaced since, by another one of the same project.
+    if (!head || head.hash !== hashOf(body)) throw new Error('it is corrupt or was not written by this library');
+    // The API key may have been rotated since, so another key of the same project is accepted too.
     if (head.apiKey === (await this.apiKey.hash())) {
       if (head.project !== undefined) this.apiKey.learnProject(head.project);
     } else if (head.project !== (await this.apiKey.project()))
-      throw new Error('it was written with another API key, which is not known to be of the same project');
+      throw new Error('it was written with another API key, which may belong to a different project');
     const missing =
       head.keys === null ? [] : (this.keys ?? ['the whole project']).filter((key) => !head.keys?.includes(key));
-    if (missing.length > 0) throw new Error(`it was written without ${missing.join(', ')}`);
+    if (missing.length > 0) throw new Error(`it does not include ${missing.join(', ')}`);
     const configs = parseProject(body).filter(({ key }) => this.keys === null || this.keys.includes(key));
     const { index } = JSON.parse(body) as { readonly index: number };
     const ageMs = Math.max(0, this.clock.date() - head.currentAt);
@@ -89,9 +89,9 @@ export class CacheFile {
 
   async #write(values: LiveValues): Promise<void> {
     const [apiKey, project] = [await this.apiKey.hash(), await this.apiKey.project()];
-    // Defaults, or values of another project, whose key was replaced by this one.
+    // Do not cache defaults, or values that were read with another project's key.
     if (values.project !== project) return;
-    // The next start would take an incomplete state for a complete one.
+    // The next start would mistake a partial state for a complete one.
     if (values.unavailable.length > 0) return;
     const items = [...values.configs].map(
       ([key, { version, text }]) => `{"key":${JSON.stringify(key)},"version":${version},"content":${text}}`,
@@ -116,7 +116,7 @@ function headIn(line: string): Head | undefined {
   }
 }
 
-/** Replaces the file in one step: readers get the old or the new text, even after a power loss. */
+/** Replaces the file atomically: readers see either the old or the new content, even after a power loss. */
 async function replaceFile(path: string, text: string): Promise<void> {
   const own = `${path}.${randomBytes(6).toString('hex')}.new`;
   try {
@@ -134,7 +134,7 @@ async function replaceFile(path: string, text: string): Promise<void> {
   }
 }
 
-/** Removes temporary files of killed processes, but not recent ones, which another process may be writing. */
+/** Removes temporary files left by killed processes. Skips recent ones, which another process may still be writing. */
 async function removeLeftovers(path: string, before: number): Promise<void> {
   const names = await readdir(dirname(path));
   const isOwn = (name: string): boolean =>

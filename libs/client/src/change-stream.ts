@@ -9,15 +9,15 @@ import { silenceMs, watchSilence } from './node-requests';
 import { parseChanges, parseConfig, parseProject } from './received-config';
 
 /**
- * Why a stream has ended: the connection was closed, the node was silent for too long, its state is old because it has lost
- * the other nodes, or it sent invalid data.
+ * Why a stream ended: the connection was closed, the node was idle for too long, the node is partitioned and its state
+ * is stale, or it sent invalid data.
  */
 export type StreamEnd = 'ended' | 'silent' | 'outdated' | 'garbled';
 
-/** A node with an older state has lost the connection to the others. */
+/** A node whose state is older than this has lost contact with the cluster. */
 const mostAgeMs = 15_000;
 
-/** Receives changes from one node, starting at the present index. */
+/** Streams changes from one node, starting at the current index. */
 export class ChangeStream {
   readonly #path: string;
 
@@ -27,20 +27,20 @@ export class ChangeStream {
     private readonly values: LiveValues,
     private readonly clock: Clock,
     keys: readonly string[] | null,
-    /** Has the headers that identify this client. */
+    /** Provides the headers that identify this client. */
     private readonly caller: { readonly headers: Readonly<Record<string, string>> },
   ) {
     this.#path = keys === null ? '/v1/watch' : `/v1/watch?keys=${keys.join()}`;
   }
 
-  /** Resolves with the reason when the stream ends. Rejects as `NodeRequests.open` does if it never began. */
+  /** Resolves with the reason once the stream ends. If it cannot be opened, rejects like `NodeRequests.open`. */
   async follow(node: URL, signal: AbortSignal, onSign: () => void): Promise<StreamEnd> {
     const { values } = this;
     const apiKey = await this.apiKey.current();
-    // The key may have been replaced by that of another project, where the index says nothing about these values. 0 requests
-    // everything.
+    // The API key may now belong to another project, for which the current index is meaningless. Index 0 requests a
+    // full snapshot.
     const isSameProject = values.project === (await this.apiKey.project());
-    // After a partial read, the values belong to no single index.
+    // After a partial read, the values do not correspond to any single index.
     const canResume = isSameProject && values.unavailable.length === 0;
     const response = await this.requests.open(node, apiKey, {
       path: this.#path,
@@ -79,7 +79,7 @@ export class ChangeStream {
     });
   }
 
-  /** Older nodes do not tell it. */
+  /** Older nodes do not report the project. */
   #projectOf({ headers }: IncomingMessage): Promise<string> {
     const [told = ''] = String(headers['x-config-scope'] ?? '').split('-');
     if (told !== '') this.apiKey.learnProject(told);
@@ -103,7 +103,7 @@ export class ChangeStream {
       case 'resync':
         return this.values.replace({ index, configs: parseProject(data), ageMs: 0, project });
       default:
-        // An unknown event of a later release: its index is ignored too, because its meaning is unknown.
+        // Ignore an unknown event from a later release, and do not advance to its index, because its effect is unknown.
         return undefined;
     }
   }

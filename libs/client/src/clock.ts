@@ -1,10 +1,12 @@
-/** The clock of the library, which tests replace. */
+/** The library's clock, which tests can replace. */
 export interface Clock {
   /** Monotonic milliseconds. */
   now(): number;
-  /** Milliseconds since the epoch, for times that are stored. */
+  /** Unix time in milliseconds, for stored timestamps. */
   date(): number;
-  /** Returns a function that cancels the timer. Only a timer with `holds` keeps the process alive. */
+  /**
+   * Starts a timer and returns a function that cancels it. The timer only keeps the process alive if `holds` is passed.
+   */
   after(ms: number, run: () => void, holds?: 'holds'): () => void;
 }
 

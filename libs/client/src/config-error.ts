@@ -1,11 +1,11 @@
 /**
- * - `invalid-option`: an option does not exist or has a wrong value; the message says what is accepted.
- * - `no-values`: no node answered in time, and neither the cache file nor the defaults could stand in.
- * - `no-config`: there is no config with this key, and no default for it.
+ * - `invalid-option`: an option is unknown or has an invalid value; the message says what is expected.
+ * - `no-values`: no node responded in time, and neither the cache file nor the defaults could be used.
+ * - `no-config`: the config does not exist and has no default.
  * - `unavailable`: the config exists, but no node can decrypt its secrets, and there is no earlier value or default.
- * - `too-old`: the values are older than the caller accepts.
- * - `unconfirmed`: no majority of the nodes could say whether the value is current.
- * - `closed`: the client was closed.
+ * - `too-old`: the values are older than `maxAgeMs`.
+ * - `unconfirmed`: no quorum could confirm that the value is current.
+ * - `closed`: the client is closed.
  */
 export type ConfigErrorCode =
   | 'invalid-option'
@@ -16,7 +16,7 @@ export type ConfigErrorCode =
   | 'unconfirmed'
   | 'closed';
 
-/** Every error that this library throws. */
+/** The class of all errors that this library throws. */
 export class ConfigError extends Error {
   override readonly name = 'ConfigError';
 

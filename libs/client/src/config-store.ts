@@ -7,20 +7,20 @@ export interface StoredChange {
   readonly after: HeldValue | undefined;
 }
 
-/** All changes at one index of the log. */
+/** All changes at one log index. */
 export interface StoredChanges {
   readonly index: number;
   readonly changes: readonly StoredChange[];
 }
 
-/** The only copy of the values, with the log index that they have reached. Defaults replace missing configs. */
+/** Holds the values and the log index that they reflect. Falls back to defaults for missing configs. */
 export class ConfigStore {
   #configs = new Map<string, HeldValue>();
   #index = 0;
 
   constructor(private readonly defaults: ReadonlyMap<string, HeldValue> = new Map()) {}
 
-  /** The log index up to which all changes are included; 0 at first. */
+  /** The log index up to which all changes are included; initially 0. */
   get index(): number {
     return this.#index;
   }
@@ -39,8 +39,8 @@ export class ConfigStore {
   }
 
   /**
-   * Replaces the whole state by another one, whose index may be lower: it may come from another cluster. Unchanged values
-   * stay the same objects.
+   * Replaces the whole state. The new index may be lower, because the state may come from another cluster. Unchanged
+   * values keep their identity.
    */
   replace(index: number, configs: readonly ReceivedConfig[]): StoredChanges {
     const previous = this.#configs;
@@ -56,7 +56,7 @@ export class ConfigStore {
     return this.#switchTo(index, next, changed);
   }
 
-  /** Applies one log entry. Undefined if it was applied before. */
+  /** Applies one log entry. Returns undefined if it was already applied. */
   apply(index: number, configs: readonly ReceivedConfig[]): StoredChanges | undefined {
     if (index <= this.#index) return undefined;
     const before = new Map(configs.map(({ key }) => [key, this.get(key)]));
@@ -68,7 +68,7 @@ export class ConfigStore {
     return { index, changes: [...before].map(([key, was]) => ({ key, before: was, after: this.get(key) })) };
   }
 
-  /** Advances the index without changes. */
+  /** Advances the index without changing any value. */
   reach(index: number): void {
     this.#index = Math.max(this.#index, index);
   }

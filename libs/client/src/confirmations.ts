@@ -8,7 +8,7 @@ import type { ProjectReads } from './project-reads';
 
 const patienceMs = 5_000;
 
-/** Asks a majority of the nodes whether a value is still current. */
+/** Uses linearizable reads to confirm that a value is still current. */
 export class Confirmations {
   constructor(
     private readonly reads: ProjectReads,
@@ -17,25 +17,25 @@ export class Confirmations {
     private readonly signal: AbortSignal,
   ) {}
 
-  /** Resolves when the values are at least as new as the call. Rejects with `unconfirmed`. */
+  /** Resolves once the values are at least as recent as the call. Rejects with `unconfirmed` otherwise. */
   async confirm(key: string): Promise<void> {
     const problems: string[] = [];
     for (const node of this.nodes.fromCurrent()) {
       try {
         return await this.#confirmAt(node, key);
       } catch (error) {
-        if (this.signal.aborted) throw new ConfigError('closed', 'The client was closed.', { cause: error });
+        if (this.signal.aborted) throw new ConfigError('closed', 'The client is closed.', { cause: error });
         problems.push(error instanceof Error ? error.message : String(error));
       }
     }
-    throw new ConfigError('unconfirmed', `No majority of the nodes confirms ${key}: ${problems.join('; ')}.`);
+    throw new ConfigError('unconfirmed', `Could not confirm ${key} with a quorum of nodes: ${problems.join('; ')}.`);
   }
 
   async #confirmAt(node: URL, key: string): Promise<void> {
     const asked = { consistency: 'linearizable', patienceMs, signal: this.signal, holds: true } as const;
     const newest = await this.reads.one(node, key, asked).catch(asMissing);
     if (this.#isKnown(key, newest)) return;
-    // Reads all values, because a single one could split configs that were changed together.
+    // Read all values, because updating only one could expose half of a changeset.
     const before = this.values.index;
     takeRead(this.values, await this.reads.all(node, asked), before);
   }

@@ -19,7 +19,7 @@ import type { AnyConfigs, ConnectOptions, Settings } from './options';
 import { parseOptions } from './options';
 import { ProjectReads } from './project-reads';
 
-/** Parts that tests replace. */
+/** Dependencies that tests can replace. */
 export interface Surroundings {
   readonly clock: Clock;
   readonly random: () => number;
@@ -28,8 +28,9 @@ export interface Surroundings {
 const real: Surroundings = { clock: systemClock, random: Math.random };
 
 /**
- * Resolves with the configs of a project as soon as a node has sent them, and keeps them current from then on. After
- * `waitMs` the cache file is used, then the defaults; rejects with `no-values` if there is neither.
+ * Connects to Config Guardian and resolves with a project's configs, which are then kept up to date. If no node
+ * responds within `waitMs`, falls back to the cache file and then to the defaults. Rejects with `no-values` if neither
+ * is available.
  */
 export function connect<Configs extends object = AnyConfigs>(
   options: ConnectOptions<Configs>,
@@ -46,7 +47,7 @@ export async function connectIn<Configs extends object>(
   return new LiveConfigs<Configs>(session.values, session);
 }
 
-/** One client, from its start to its end. */
+/** Wires up one client and manages its lifecycle. */
 class Session implements Upkeep {
   readonly values: LiveValues;
   readonly #first: FirstRead;
@@ -73,13 +74,14 @@ class Session implements Upkeep {
     const reports = new AppliedReports(settings, requests, nodes, apiKey, surroundings, applied);
     const stream = new ChangeStream(requests, apiKey, values, clock, keys, reports);
     const onPoll = (): void => reports.scheduleReport();
-    // The cache file names the key that it was written with. It is written again at once, because a killed process cannot
-    // do it later.
+    // The cache file records the API key that it was written with. Rewrite it now, in case the process is killed before
+    // the next change.
     const onNewKey = (): void => {
       if (values.source !== 'defaults') this.#cache?.save(values);
     };
     this.#reports = reports;
-    // Without named keys, the service could take a config that is left out of `keys()` for deleted.
+    // Accept a partial read only with explicit keys. Otherwise the service could mistake a config that is missing from
+    // `keys()` for a deleted one.
     this.#first = new FirstRead(reads, nodes, apiKey, backOff, clock, keys !== null);
     this.#connection = new Connection({
       ...{ stream, reads, values, nodes, apiKey, backOff, clock, random, warn, onPoll, onNewKey },
@@ -92,7 +94,7 @@ class Session implements Upkeep {
     const { clock } = this.surroundings;
     const { waitMs } = this.settings;
     const wait = new AbortController();
-    // This timer limits the wait whatever else hangs, and is the only thing that keeps the process alive.
+    // This timer bounds the wait even if something hangs, and is the only thing that keeps the process alive.
     const cancel = clock.after(waitMs, () => wait.abort(), 'holds');
     const isOver = new Promise<undefined>((resolve) => wait.signal.addEventListener('abort', () => resolve(undefined)));
     const kept = await Promise.race([this.#cache?.read(), isOver]);
@@ -111,13 +113,13 @@ class Session implements Upkeep {
 
   sayApplied(index: number): void {
     if (!this.#applied.isSaid)
-      throw new ConfigError('invalid-option', 'sayApplied: needs the option saysApplied of connect.');
+      throw new ConfigError('invalid-option', 'sayApplied requires the saysApplied option of connect.');
     this.#applied.say(index);
     this.#reports.scheduleReport();
   }
 
   async close(): Promise<void> {
-    // Ends the stream first: one that began after the goodbye would count as lost.
+    // Close the stream first: a stream opened after the leave report would be listed as a lost instance.
     this.#end.abort();
     await this.#reports.sayGoodbye();
     await this.#cache?.flush(this.values);
@@ -133,26 +135,26 @@ class Session implements Upkeep {
     void this.#connection.run(this.#end.signal);
   }
 
-  /** Uses the cached values or the defaults, because no node has sent newer ones. */
+  /** Falls back to the cached values or the defaults when no node has sent newer ones. */
   #standIn(): void {
     const { keys, defaults, warn, waitMs } = this.settings;
     const { source } = this.values;
-    const reasons = [...this.#first.problems.values()].join('; ').trim() || `nobody answered within ${waitMs} ms`;
+    const reasons = [...this.#first.problems.values()].join('; ').trim() || `no node responded within ${waitMs} ms`;
     const said = /[.?]$/.test(reasons) ? reasons : `${reasons}.`;
     const { partial } = this.#first;
-    // With a cache, the connection catches up right after the start, when listeners can see the changes.
+    // With a cache, the connection catches up right after startup, when listeners can see the changes.
     if (partial && source !== 'cache') {
       this.values.replacePartly(partial);
       return warn(describeUnavailable(partial.unavailable, said));
     }
     const lacking = keys?.filter((key) => !defaults.has(key)) ?? [];
-    if (source === 'cache') return warn(`Started with the values of the cache file, which may be old: ${said}`);
+    if (source === 'cache') return warn(`Started with cached values, which may be stale: ${said}`);
     if (defaults.size > 0 && lacking.length === 0) return warn(`Started with the defaults: ${said}`);
     const noDefaults =
       lacking.length > 0 && defaults.size > 0 ? `no defaults for ${lacking.join(', ')}` : 'no defaults';
     throw new ConfigError(
       'no-values',
-      `No node told the configs, and there are no cached values and ${noDefaults}: ${said}`,
+      `Could not load the configs from any node, and there are no cached values and ${noDefaults}: ${said}`,
     );
   }
 }

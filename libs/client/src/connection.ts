@@ -9,15 +9,15 @@ import { pause } from './pause';
 import type { ProjectReads } from './project-reads';
 
 const second = 1_000;
-/** After this time without a stream, the client polls. */
+/** The client falls back to polling after this long without a stream. */
 const fallBackAfterMs = 120 * second;
 const pollEveryMs = 10 * second;
 const streamAgainAfterMs = 300 * second;
-/** The pause after a refused API key, which somebody has to replace. */
+/** The retry delay after the API key is rejected, which needs manual intervention. */
 const refusedKeyPauseMs = 30 * second;
 /** The polling interval while no node can decrypt one of the configs. */
 const partialPollMs = 5 * second;
-/** A stream that ends sooner counts as a failure of its node. */
+/** A stream that ends sooner than this counts as a failure of its node. */
 const steadyMs = 10 * second;
 
 export interface ConnectionParts {
@@ -37,19 +37,22 @@ export interface ConnectionParts {
 }
 
 /**
- * Keeps the values current until it is stopped: by a stream of changes, or by polling where streams do not work. A single
- * loop does one thing at a time, so there is never more than one connection or attempt.
+ * Keeps the values up to date until stopped, by streaming changes or by polling where streams do not work. It runs a
+ * single loop, so there is never more than one connection or attempt at a time.
  */
 export class Connection {
   #streamedAt: number;
   #streamAgainAt = 0;
-  /** Whether no node has answered yet since the connection was lost: then nothing is known about streams. */
+  /** Whether no node has responded since the connection was lost. In that case it is unknown whether streams work. */
   #wasAway = true;
-  /** The nodes that refused the API key the last time. A node that was set up anew knows no keys, while the others do. */
+  /**
+   * The nodes that rejected the API key on their last attempt. A freshly installed node knows no keys, even though the
+   * others do.
+   */
   readonly #refusing = new Set<URL>();
-  /** The last node of this round that could not decrypt a secret. */
+  /** The last node in this round that could not decrypt a secret. */
   #withoutKey: { readonly node: URL; readonly reason: string } | undefined;
-  /** The last warning, until the problem is over. */
+  /** The last warning, cleared once the connection recovers. */
   #warned: string | undefined;
 
   constructor(private readonly parts: ConnectionParts) {
@@ -63,7 +66,7 @@ export class Connection {
     }
   }
 
-  /** Makes one attempt. Resolves with the pause before the next one. */
+  /** Makes one attempt. Resolves with the delay before the next one. */
   #once(signal: AbortSignal): Promise<number> {
     const now = this.parts.clock.now();
     const isWithoutStream = now - this.#streamedAt >= fallBackAfterMs;
@@ -106,7 +109,7 @@ export class Connection {
     if (this.#wasAway) this.#streamAgainAt = 0;
     else
       this.#warn(
-        'Streams of changes do not get through, probably because of a proxy. Asking every ten seconds instead.',
+        'Watch streams are not getting through, probably because of a proxy. Polling every ten seconds instead.',
       );
     this.#wasAway = false;
     return pollEveryMs * (0.8 + 0.2 * random());
@@ -122,14 +125,14 @@ export class Connection {
     } else this.#refusing.delete(nodes.current);
     if (this.#refusing.size === nodes.count) {
       nodes.moveOn();
-      this.#warn(`The API key is refused, so the values change no more: ${message}`);
+      this.#warn(`The API key was rejected, so the values are no longer updated: ${message}`);
       return refusedKeyPauseMs * (1 + this.parts.random());
     }
     if (isKeyMissing(error)) this.#withoutKey = { node: nodes.current, reason: message };
     this.#wasAway ||= !(error instanceof Refused) || isKeyMissing(error);
     nodes.moveOn();
     if (values.ageMs > fallBackAfterMs && !this.#withoutKey)
-      this.#warn(`No node can be followed, so the values are getting old: ${message}`);
+      this.#warn(`Cannot watch any node, so the values are becoming stale: ${message}`);
     if (error instanceof Refused && error.status === 429) return Math.max(error.retryAfterMs, backOff.next());
     if (!nodes.wereAllAsked) return 0;
     nodes.beginRound();
@@ -138,7 +141,10 @@ export class Connection {
     return withoutKey ? this.#pollPartially(withoutKey.node, withoutKey.reason, signal) : backOff.next();
   }
 
-  /** No node serves all configs, so this keeps the others current. Resolves with the pause before the next attempt. */
+  /**
+   * Keeps the decryptable configs up to date while no node can serve all of them. Resolves with the delay before the
+   * next attempt.
+   */
   async #pollPartially(node: URL, reason: string, signal: AbortSignal): Promise<number> {
     const { reads, values, random, warn } = this.parts;
     const { index, unavailable: before } = values;
@@ -156,7 +162,7 @@ export class Connection {
     return partialPollMs * (0.8 + 0.2 * random());
   }
 
-  /** Warns once, until the connection works again. */
+  /** Warns only once per outage. */
   #warn(message: string): void {
     if (this.#warned !== undefined) return;
     this.#warned = message;
@@ -170,8 +176,8 @@ export function describeUnavailable(keys: readonly string[], reason: string): st
 }
 
 /**
- * Takes over the result of a linearizable read. Within one cluster it is never older than what was known at the time of the
- * request, but changes that arrived meanwhile may be newer.
+ * Applies the result of a linearizable read. Within one cluster, it is never older than the index known when the
+ * request was sent, but changes that arrived in the meantime may be newer.
  */
 export function takeRead(
   values: LiveValues,

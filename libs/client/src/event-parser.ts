@@ -1,11 +1,11 @@
 import { StringDecoder } from 'node:string_decoder';
 
-/** A block of a stream of server-sent events. Without `data` it only has the position. */
+/** One block of a server-sent event stream. A block without `data` only advances the position. */
 export interface StreamBlock {
   readonly id: string | undefined;
   readonly event: string | undefined;
   readonly data: string | undefined;
-  /** The greatest age of the node's state, in milliseconds. */
+  /** The maximum age of the node's state, in milliseconds. */
   readonly age: string | undefined;
 }
 
@@ -13,11 +13,12 @@ type Field = keyof StreamBlock;
 const fields: ReadonlySet<string> = new Set<Field>(['id', 'event', 'data', 'age']);
 
 /**
- * Parses server-sent events from chunks of any size. A block without an empty line at its end is incomplete and ignored.
+ * Parses server-sent events from chunks of any size. A block that does not end with an empty line is incomplete and is
+ * ignored.
  */
 export class EventParser {
   readonly #decoder = new StringDecoder('utf8');
-  /** The chunks of an incomplete line, which are joined at its end. */
+  /** The chunks of the current incomplete line. */
   #pieces: string[] = [];
   #block: Partial<Record<Field, string>> = {};
 
@@ -40,7 +41,7 @@ export class EventParser {
     if (line === '') return this.#end();
     const colon = line.indexOf(':');
     const name = colon < 0 ? line : line.slice(0, colon);
-    // Ignores comments, which have no name, and `retry`, because this client has its own pauses.
+    // Ignore comments, which have no name, and `retry`, because this client has its own backoff.
     if (!fields.has(name)) return;
     const value = colon < 0 ? '' : line.slice(line[colon + 1] === ' ' ? colon + 2 : colon + 1);
     const before = name === 'data' ? this.#block.data : undefined;

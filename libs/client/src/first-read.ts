@@ -8,21 +8,24 @@ import { pause } from './pause';
 import type { ProjectReads } from './project-reads';
 
 export interface FirstValues extends ProjectValues {
-  /** Whether a majority has confirmed the values. Otherwise they are the state of one node. */
+  /** Whether a quorum confirmed the values. Otherwise they are one node's local state. */
   readonly isConfirmed: boolean;
 }
 
 interface Round {
   readonly newest: FirstValues | undefined;
-  /** How many nodes refused the API key. */
+  /** The number of nodes that rejected the API key. */
   readonly refusals: number;
 }
 
-/** Asks one node after the other for all values until one returns them. */
+/** Tries the nodes in turn until one returns all values. */
 export class FirstRead {
   /** The last error of each node. */
   readonly problems: Map<string, string> = new Map();
-  /** What a node could serve although it cannot decrypt every config. It is used if no node serves all in time. */
+  /**
+   * The configs that a node could serve although it cannot decrypt all of them. Used if no node serves all configs in
+   * time.
+   */
   partial: PartialValues | undefined;
 
   constructor(
@@ -34,7 +37,7 @@ export class FirstRead {
     private readonly acceptsPartial: boolean,
   ) {}
 
-  /** Undefined if the signal cancels it, and if all nodes refuse the API key. */
+  /** Returns undefined if the signal is aborted or all nodes reject the API key. */
   async within(waitMs: number, signal: AbortSignal): Promise<FirstValues | undefined> {
     const endsAt = this.clock.now() + waitMs;
     for (let wasRefused = false; !signal.aborted;) {
@@ -44,19 +47,19 @@ export class FirstRead {
       const isRefused = refusals === this.nodes.count;
       if (isRefused && (wasRefused || !isOtherKey)) return undefined;
       wasRefused = isRefused;
-      // After a refused key was replaced, the next attempt follows at once.
+      // If a rejected key has just been replaced, retry immediately.
       if (!isRefused) await pause(this.clock, this.backOff.next(), signal);
     }
     return undefined;
   }
 
-  /** Asks each node once. Without a majority, returns the newest values that any node has. */
+  /** Tries each node once. Without a quorum, returns the newest values that any node has. */
   async #round(endsAt: number, signal: AbortSignal): Promise<Round> {
     let newest: FirstValues | undefined;
     let refusals = 0;
     for (let left = this.nodes.count; left > 0 && !signal.aborted; left -= 1) {
       const node = this.nodes.current;
-      // Divides the time, so that a node that does not answer leaves some for the others, and for a read of its own state.
+      // Split the remaining time, so that an unresponsive node leaves enough for the other nodes and for a local read.
       const asked = { patienceMs: Math.max(1, (endsAt - this.clock.now()) / (2 * left)), signal };
       try {
         const values = await this.reads.all(node, { ...asked, consistency: 'linearizable' });
@@ -64,7 +67,7 @@ export class FirstRead {
       } catch (error) {
         if (signal.aborted) break;
         this.#note(node, error);
-        // A node of another cluster does not know the key, so the others are asked too.
+        // A node of another cluster does not know the key, so try the others too.
         if (error instanceof Refused && error.status === 401) refusals += 1;
         else if (isKeyMissing(error) && this.acceptsPartial) {
           const read = await this.reads.partial(node, { ...asked, consistency: 'linearizable' }).catch(() => undefined);

@@ -6,10 +6,10 @@ import type { AnyConfigs } from './options';
 import { jsonOf } from './options';
 import type { ReceivedConfig } from './received-config';
 
-/** Values in a test never get old, even if it changes the time. */
+/** A frozen clock, so that test values never become stale, even with fake timers. */
 const stillClock: Clock = { ...systemClock, now: () => 0 };
 
-/** Configs for tests, which set the values. Everything else works as with a node. */
+/** Configs whose values a test can set. Everything else behaves as it does with a real cluster. */
 export class SettableConfigs<Configs extends object = AnyConfigs> extends LiveConfigs<Configs> {
   readonly #given: LiveValues;
   readonly #versions = new Map<string, number>();
@@ -21,7 +21,9 @@ export class SettableConfigs<Configs extends object = AnyConfigs> extends LiveCo
     values.begin({ index: 1, configs: this.#toReceived(initial), ageMs: 0, project: '' });
   }
 
-  /** Changes one config, or several at once. Listeners have been called when this returns. `undefined` deletes a config. */
+  /**
+   * Changes one config, or several atomically. Listeners are called before this returns. `undefined` deletes a config.
+   */
   set<K extends keyof Configs & string>(key: K, value: Configs[K] | undefined): void;
   set(values: Partial<Configs>): void;
   set(first: string | Partial<Configs>, value?: unknown): void {
@@ -39,7 +41,7 @@ export class SettableConfigs<Configs extends object = AnyConfigs> extends LiveCo
   }
 }
 
-/** Configs for a test, without a node. */
+/** Creates configs for a test, without connecting to a node. */
 export const fromValues = <Configs extends object = AnyConfigs>(
   values: Partial<Configs> = {},
 ): SettableConfigs<Configs> => new SettableConfigs(values);

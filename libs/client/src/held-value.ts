@@ -1,8 +1,8 @@
 const unread = Symbol('unread');
 
 /**
- * A value that is stored only once: as text until the first read, then as a frozen object. The text is kept only if the
- * object cannot reproduce it, as with numbers that JavaScript rounds.
+ * A config value that is kept in memory only once: as text until it is first read, then as a frozen object. The text is
+ * retained only if the object cannot reproduce it, such as for numbers that JavaScript rounds.
  */
 export class HeldValue {
   #text: string | undefined;
@@ -20,7 +20,7 @@ export class HeldValue {
     return this.#value === unread ? this.#read() : this.#value;
   }
 
-  /** The canonical text, as on the server. */
+  /** The canonical JSON text, as stored on the server. */
   get text(): string {
     return this.#text ?? JSON.stringify(this.#value);
   }

@@ -1,4 +1,4 @@
-/** The library for services: typed, live configs that survive any outage. */
+/** The Node SDK: typed, live configs that remain available during outages. */
 export { connect } from './connect';
 export { fromValues } from './from-values';
 export type { SettableConfigs } from './from-values';

@@ -1,7 +1,10 @@
 const [quote, backslash, comma] = [0x22, 0x5c, 0x2c];
 const [openObject, closeObject, openArray, closeArray] = [0x7b, 0x7d, 0x5b, 0x5d];
 
-/** A part of a JSON text as it was written, because a parser would round numbers that JavaScript cannot hold. */
+/**
+ * A range in a JSON text. Values are sliced out verbatim, because parsing would round numbers that JavaScript cannot
+ * represent.
+ */
 export interface JsonPart {
   readonly start: number;
   readonly end: number;
@@ -11,7 +14,7 @@ export interface JsonMember extends JsonPart {
   readonly name: string;
 }
 
-/** Yields the members of the object that begins at `from`, in valid JSON. */
+/** Yields the fields of the object that starts at `from`. The text must be valid JSON. */
 export function* jsonMembers(text: string, from = 0): Generator<JsonMember> {
   let at = skipSpace(text, skipSpace(text, from) + 1);
   while (text.charCodeAt(at) !== closeObject) {
@@ -23,7 +26,7 @@ export function* jsonMembers(text: string, from = 0): Generator<JsonMember> {
   }
 }
 
-/** The same for the items of an array. */
+/** Yields the items of the array that starts at `from`. The text must be valid JSON. */
 export function* jsonItems(text: string, from = 0): Generator<JsonPart> {
   let start = skipSpace(text, skipSpace(text, from) + 1);
   while (text.charCodeAt(start) !== closeArray) {

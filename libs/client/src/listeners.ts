@@ -8,25 +8,25 @@ export interface ConfigChange<Value = unknown> {
   readonly before: Value | undefined;
   /** The new result of `get`; undefined if the config was deleted and has no default. */
   readonly after: Value | undefined;
-  /** The version of the config; null if it was deleted. */
+  /** The config's version; null if it was deleted. */
   readonly version: number | null;
-  /** The log index of the change. Changes with the same index were made together. */
+  /** The log index of the change. Changes with the same index were made atomically. */
   readonly index: number;
 }
 
 export type Listener = (change: ConfigChange) => unknown;
 export type ListenerToAll = (changes: readonly ConfigChange[]) => unknown;
 
-/** Calls listeners after changes. Their exceptions affect neither other listeners nor the process. */
+/** Notifies listeners of changes. An exception in one listener affects neither the others nor the process. */
 export class Listeners {
   readonly #ofKeys = new Map<string, Set<Listener>>();
   readonly #toAll = new Set<ListenerToAll>();
-  /** The changes since the last run of the process. */
+  /** The changes since the process last ran. */
   #missed: StoredChanges | undefined;
 
   constructor(private readonly warn: (message: string) => void) {}
 
-  /** Keeps the changes for new listeners. Undefined drops them. */
+  /** Stores changes to replay to new listeners. Pass undefined to discard them. */
   keepMissed(changes: StoredChanges | undefined): void {
     this.#missed = changes;
   }

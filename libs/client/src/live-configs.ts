@@ -13,26 +13,32 @@ export type Frozen<Value> = Value extends (...parameters: never[]) => unknown
     : Value;
 
 export interface Status {
-  /** `live`: from a node. `cache`: from the cache file. `defaults`: no node was reached yet. */
+  /** `live`: from a node. `cache`: from the cache file. `defaults`: no node has been reached yet. */
   readonly source: Source;
-  /** The log index up to which the values are complete; 0 if they are defaults. */
+  /** The log index up to which the values are complete; 0 for defaults. */
   readonly index: number;
-  /** How old the values may be, in milliseconds. Infinity for defaults. */
+  /** The maximum age of the values, in milliseconds. Infinity for defaults. */
   readonly ageMs: number;
-  /** Only present while the nodes cannot decrypt these configs. They keep their last values; the others stay current. */
+  /**
+   * Present only while the nodes cannot decrypt these configs. They keep their last values, and all others stay up to
+   * date.
+   */
   readonly unavailable?: readonly string[];
 }
 
 export interface GetOptions {
-  /** Throws `too-old` when the values may be older. At least 15,000: nodes confirm them every ten seconds. */
+  /**
+   * Throws `too-old` if the values may be older than this. Must be at least 15,000, because nodes confirm the values
+   * every ten seconds.
+   */
   readonly maxAgeMs?: number;
 }
 
 type Key<Configs> = keyof Configs & string;
 
-/** Keeps the values current, and can confirm one. */
+/** The connection behind a `LiveConfigs`. */
 export interface Upkeep {
-  /** Resolves when the values are as new as those of a majority of the nodes. */
+  /** Resolves once the values are as recent as those of a quorum. */
   confirm(key: string): Promise<void>;
   sayApplied(index: number): void;
   close(): Promise<void>;
@@ -40,27 +46,27 @@ export interface Upkeep {
 
 const leastMaxAgeMs = 15_000;
 
-/** The current configs of a project. */
+/** A project's configs, kept up to date. */
 export class LiveConfigs<Configs extends object = AnyConfigs> {
   readonly #values: LiveValues;
   readonly #upkeep: Upkeep;
   #closing: Promise<void> | undefined;
 
-  /** Services call `connect`, tests `fromValues`. */
+  /** Use `connect` in services and `fromValues` in tests instead of this constructor. */
   constructor(values: LiveValues, upkeep: Upkeep) {
     this.#values = values;
     this.#upkeep = upkeep;
   }
 
-  /** The source of the values, and their greatest age. */
+  /** The source and maximum age of the values. */
   get status(): Status {
     const { source, index, ageMs, unavailable } = this.#values;
     return { source, index, ageMs, ...(unavailable.length > 0 && { unavailable }) };
   }
 
   /**
-   * The content of a config, or its default. The same frozen object until it changes, so this costs next to nothing. Throws
-   * `no-config` if there is neither.
+   * Returns a config's content, or its default. It is the same frozen object until the config changes, so calls are
+   * cheap. Throws `no-config` if there is neither.
    */
   get<K extends Key<Configs>>(key: K, options?: GetOptions): Frozen<Configs[K]> {
     if (options?.maxAgeMs !== undefined) this.#requireAge(options.maxAgeMs);
@@ -78,19 +84,19 @@ export class LiveConfigs<Configs extends object = AnyConfigs> {
     return this.#values.keys as readonly Key<Configs>[];
   }
 
-  /** The content as JSON text, with every digit of numbers that JavaScript would round. */
+  /** Returns the content as JSON text, with full precision for numbers that JavaScript would round. */
   text(key: Key<Configs>): string {
     return (this.#values.find(key) ?? this.#missing(key)).text;
   }
 
-  /** The version of a config; undefined if there is none, also when it has a default. */
+  /** Returns a config's version, or undefined if it does not exist, even if it has a default. */
   version(key: Key<Configs>): number | undefined {
     return this.#values.find(key)?.version ?? undefined;
   }
 
-  /** Calls the listener after each change of a config. Returns a function that removes it. */
+  /** Calls the listener whenever this config changes. Returns a function that removes the listener. */
   on<K extends Key<Configs>>(key: K, listener: (change: ConfigChange<Frozen<Configs[K]>>) => unknown): () => void;
-  /** Calls the listener after each change, with all configs that changed together. */
+  /** Calls the listener after every change, with all configs that changed together. */
   on(listener: (changes: readonly ConfigChange[]) => unknown): () => void;
   on(first: string | ListenerToAll, listener?: unknown): () => void {
     const { listeners } = this.#values;
@@ -100,24 +106,24 @@ export class LiveConfigs<Configs extends object = AnyConfigs> {
   }
 
   /**
-   * The content as a majority of the nodes has it now, for the moment before a step that cannot be taken back. Rejects with
-   * `unconfirmed` if no majority answers.
+   * Returns the current content as confirmed by a quorum. Use it right before an irreversible step. Rejects with
+   * `unconfirmed` if no quorum responds.
    */
   async confirm<K extends Key<Configs>>(key: K): Promise<Frozen<Configs[K]>> {
-    if (this.#closing) throw new ConfigError('closed', 'The client was closed, so it asks no node any more.');
+    if (this.#closing) throw new ConfigError('closed', 'The client is closed, so it can no longer contact the nodes.');
     await this.#upkeep.confirm(key);
     return this.get(key);
   }
 
   /**
-   * Says that everything up to this log index is applied: the `index` of a change, or of `status` for all values. For clients
-   * with the option `saysApplied`.
+   * Reports that everything up to this log index has been applied. Pass the `index` of a change, or `status.index` for
+   * all values. Requires the `saysApplied` option.
    */
   sayApplied(index: number): void {
     this.#upkeep.sayApplied(index);
   }
 
-  /** Frees everything. The values stay readable as they are. */
+  /** Closes the connection and removes all listeners. The last values remain readable. */
   close(): Promise<void> {
     this.#values.listeners.clear();
     return (this.#closing ??= this.#upkeep.close());
@@ -129,7 +135,7 @@ export class LiveConfigs<Configs extends object = AnyConfigs> {
     const { ageMs, source } = this.#values;
     if (ageMs <= maxAgeMs) return;
     const age = Number.isFinite(ageMs) ? `may be ${Math.ceil(ageMs)} ms old` : 'were never confirmed';
-    throw new ConfigError('too-old', `The values (${source}) ${age}; ${maxAgeMs} ms are accepted.`);
+    throw new ConfigError('too-old', `The values (${source}) ${age}, but maxAgeMs is ${maxAgeMs}.`);
   }
 
   #missing(key: string): HeldValue {
@@ -139,7 +145,7 @@ export class LiveConfigs<Configs extends object = AnyConfigs> {
         `No node can decrypt the secrets of ${key}. Correct SECRETS_KEYS on the nodes.`,
       );
     const others = [...this.#values.configs.keys()].slice(0, 5).join(', ');
-    const there = others === '' ? 'This client knows no configs' : `This client knows ${others}`;
-    throw new ConfigError('no-config', `There is no config ${JSON.stringify(key)} and no default for it. ${there}.`);
+    const there = others === '' ? 'This client has no configs' : `Known configs include ${others}`;
+    throw new ConfigError('no-config', `Config ${JSON.stringify(key)} does not exist and has no default. ${there}.`);
   }
 }

@@ -8,11 +8,11 @@ import type { ReceivedConfig } from './received-config';
 /** Where the values come from: a node, the cache file, or the defaults. */
 export type Source = 'live' | 'cache' | 'defaults';
 
-/** All values at one moment. */
+/** A snapshot of all values. */
 export interface ProjectValues {
   readonly index: number;
   readonly configs: readonly ReceivedConfig[];
-  /** Their greatest age, in milliseconds. */
+  /** The maximum age of the values, in milliseconds. */
   readonly ageMs: number;
   /** See `ApiKey.project`. */
   readonly project: string;
@@ -23,12 +23,12 @@ export interface PartialValues extends ProjectValues {
   readonly unavailable: readonly string[];
 }
 
-/** How long the changes since the last run are kept for new listeners. */
+/** How long changes since the last run are replayed to new listeners. */
 const missedMs = 60_000;
 
 /**
- * The values with their source and age. Everything from a node or a file passes through here, is applied as a whole, and
- * then reported to the listeners.
+ * The values with their source and age. Every update from a node or the cache file is applied here atomically, and then
+ * reported to the listeners.
  */
 export class LiveValues {
   readonly #store: ConfigStore;
@@ -36,13 +36,13 @@ export class LiveValues {
   /** The monotonic time at which the values were last known to be current. */
   #currentAt = -Infinity;
   #source: Source = 'defaults';
-  /** The log index of the newest change here. What came later concerned others. */
+  /** The log index of the latest change to these values. Later indexes only affected other configs. */
   changedAt = 0;
-  /** Counts how often values of another history, such as a restored backup, have taken the place of these. */
+  /** Incremented whenever the values are replaced by those of a different history, such as a restored backup. */
   history = 0;
-  /** The project whose values these are; undefined for defaults. */
+  /** The project that the values belong to; undefined for defaults. */
   project: string | undefined;
-  /** The keys of configs that exist, but that no node can serve. They keep their last values. */
+  /** The keys of configs that exist but that no node can serve. They keep their last values. */
   unavailable: readonly string[] = [];
   #onChange: () => void = () => undefined;
 
@@ -75,7 +75,7 @@ export class LiveValues {
     return this.#store.keys;
   }
 
-  /** Called after each change, when the listeners have been called. */
+  /** Registers a callback that runs after each change, once the listeners have been called. */
   onChange(changed: () => void): void {
     this.#onChange = changed;
   }
@@ -84,7 +84,7 @@ export class LiveValues {
     return this.#store.get(key);
   }
 
-  /** Loads the values of the last run, before there are listeners. */
+  /** Loads the cached values, before any listener is registered. */
   load({ index, configs, ageMs, project }: ProjectValues): void {
     this.#store.replace(index, configs);
     this.changedAt = index;
@@ -93,7 +93,7 @@ export class LiveValues {
     this.#currentAt = this.clock.now() - ageMs;
   }
 
-  /** Takes the first state from a node. Changes since the last run wait for listeners. */
+  /** Applies the first snapshot from a node. Changes since the last run are kept for listeners that are added later. */
   begin(all: ProjectValues): void {
     const wasLoaded = this.#source === 'cache';
     const changes = this.#replace(all);
@@ -102,14 +102,14 @@ export class LiveValues {
     this.clock.after(missedMs, () => this.listeners.keepMissed(undefined));
   }
 
-  /** Replaces everything by a state whose index may be lower: it may come from another cluster. */
+  /** Replaces the whole state. The new index may be lower, because the state may come from another cluster. */
   replace(all: ProjectValues): void {
     this.#announceChanges(this.#replace(all));
   }
 
   /**
-   * Updates the configs that could be served, and keeps the others. The index does not advance, because the values are not
-   * complete up to the new one. The age grows as long as an outdated value may be among them.
+   * Updates the configs that could be served and keeps the others. The index does not advance, because the values are
+   * not complete up to the new one. The age keeps growing while any value may be stale.
    */
   replacePartly({ configs, unavailable, ageMs, project }: PartialValues): void {
     const isSameProject = this.project === project;
@@ -136,12 +136,12 @@ export class LiveValues {
     this.#announceChanges(changes);
   }
 
-  /** Advances the index without changes. */
+  /** Advances the index without changing any value. */
   reach(index: number): void {
     this.#store.reach(index);
   }
 
-  /** A node has confirmed that its last message was current this long ago. */
+  /** Records that the node's last message was current `ageMs` ago. */
   confirm(ageMs: number): void {
     this.#source = 'live';
     this.#currentAt = Math.max(this.#currentAt, this.clock.now() - ageMs);

@@ -6,14 +6,14 @@ import type { Settings } from './options';
 import { beginRequest } from './outgoing-request';
 import { release } from './release';
 
-/** A node could not be asked, or did not answer in time. */
+/** A node could not be reached or did not respond in time. */
 export class Unreachable extends Error {}
 
 /** A node returned an error. */
 export class Refused extends Error {
   constructor(
     readonly status: number,
-    /** The last part of the problem's type, such as `no-leader`. */
+    /** The last segment of the problem type, such as `no-leader`. */
     readonly code: string | undefined,
     readonly retryAfterMs: number,
     message: string,
@@ -22,17 +22,17 @@ export class Refused extends Error {
   }
 }
 
-/** Whether a node has refused a request because it cannot decrypt a secret. */
+/** Whether a node rejected a request because it cannot decrypt a secret. */
 export const isKeyMissing = (error: unknown): error is Refused =>
   error instanceof Refused && error.code === 'secrets-key-missing';
 
 export interface NodeRequest {
   readonly method?: 'GET' | 'POST';
-  /** With the query. */
+  /** Includes the query string. */
   readonly path: string;
   readonly headers?: OutgoingHttpHeaders;
   readonly body?: string;
-  /** The time limit until the response begins. */
+  /** The timeout for the response headers. */
   readonly patienceMs: number;
   readonly signal: AbortSignal;
   /** Whether the request keeps the process alive. */
@@ -53,7 +53,7 @@ const userAgent = `config-guardian-client/${release} node/${process.versions.nod
 
 /** Sends requests to one node at a time. */
 export class NodeRequests {
-  /** Each request has its own connection, but TLS sessions are reused. */
+  /** Each request uses a new connection, but TLS sessions are reused. */
   readonly #agents = { 'http:': new HttpAgent({ keepAlive: false }), 'https:': new HttpsAgent({ keepAlive: false }) };
 
   constructor(
@@ -61,14 +61,14 @@ export class NodeRequests {
     private readonly clock: Clock,
   ) {}
 
-  /** Resolves when an answer of 200 begins. Rejects with `Unreachable` or `Refused`. */
+  /** Resolves once a 200 response starts. Rejects with `NodeConnectionError` or `NodeResponseError`. */
   async open(node: URL, apiKey: string, request: NodeRequest): Promise<IncomingMessage> {
     const response = await this.#send(node, apiKey, request);
     if (response.statusCode === 200) return response;
     throw refusal(this.#nameOf(node), response, await this.#bodyOf(response, mostProblemBytes));
   }
 
-  /** Resolves with the whole answer if its status is below 300, or 304. */
+  /** Resolves with the complete response if its status code is 2xx or 304. */
   async ask(node: URL, apiKey: string, request: NodeRequest): Promise<Answer> {
     const response = await this.#send(node, apiKey, request);
     const { statusCode: status = 0, headers } = response;
@@ -96,10 +96,10 @@ export class NodeRequests {
       const giveUp = (after: number, what: string) => () =>
         end.abort(new Unreachable(`${this.#nameOf(node)} ${what} within ${Math.round(after)} ms`));
       const firstMs = Math.min(connectMs, patienceMs);
-      let cancel = this.clock.after(firstMs, giveUp(firstMs, 'did not take the connection'));
+      let cancel = this.clock.after(firstMs, giveUp(firstMs, 'did not accept the connection'));
       onConnected(outgoing, () => {
         cancel();
-        cancel = this.clock.after(patienceMs, giveUp(patienceMs, 'did not answer'));
+        cancel = this.clock.after(patienceMs, giveUp(patienceMs, 'did not respond'));
       });
       outgoing.once('response', (response) => {
         cancel();
@@ -109,7 +109,7 @@ export class NodeRequests {
         cancel();
         signal.removeEventListener('abort', cancelled);
       };
-      // A request that never got a connection may not be closed.
+      // A request that never got a connection may not emit `close`.
       outgoing.once('close', over).on('error', (error) => {
         over();
         const { reason } = end.signal;
@@ -119,7 +119,7 @@ export class NodeRequests {
     });
   }
 
-  /** For messages. */
+  /** Formats a node for error messages. */
   #nameOf(node: URL): string {
     const proxy = this.settings.proxies.get(node);
     return proxy === undefined ? node.origin : `${node.origin} (through the proxy ${proxy.origin})`;
@@ -130,7 +130,9 @@ export class NodeRequests {
     return new Promise((resolve, reject) => {
       const chunks: Buffer[] = [];
       let bytes = 0;
-      const silence = watchSilence(this.clock, () => response.destroy(new Error('silence in the middle of an answer')));
+      const silence = watchSilence(this.clock, () =>
+        response.destroy(new Error('timed out while reading the response')),
+      );
       response.on('data', (chunk: Buffer) => {
         silence.heard();
         bytes += chunk.length;
@@ -139,14 +141,14 @@ export class NodeRequests {
       response.once('close', () => {
         silence.stop();
         if (response.complete) resolve(Buffer.concat(chunks).toString());
-        else reject(new Unreachable('the answer was cut off'));
+        else reject(new Unreachable('the response was interrupted'));
       });
       response.on('error', (error) => reject(new Unreachable(causeOf(error))));
     });
   }
 }
 
-/** Calls back after 15 seconds without a call of `heard`. */
+/** Calls `onSilence` once `heard` has not been called for 15 seconds. */
 export function watchSilence(clock: Clock, onSilence: () => void): { heard(): void; stop(): void } {
   let lastAt = clock.now();
   let cancel = (): void => undefined;
@@ -167,7 +169,7 @@ function onConnected(outgoing: ClientRequest, connected: () => void): void {
   });
 }
 
-/** Several addresses of one name fail together, with a message for each. */
+/** If a host name has several addresses, the error is an AggregateError with one message per address. */
 function causeOf(error: Error & { readonly code?: string; readonly errors?: readonly Error[] }): string {
   return error.errors?.map(({ message }) => message).join(', ') ?? (error.message || (error.code ?? error.name));
 }
@@ -175,10 +177,10 @@ function causeOf(error: Error & { readonly code?: string; readonly errors?: read
 function refusal(node: string, { statusCode = 0, headers }: IncomingMessage, body: string): Refused {
   const { type, detail, title } = problemIn(body);
   const code = typeof type === 'string' ? type.split('/').at(-1) : undefined;
-  const elsewhere = headers.location === undefined ? '' : `, and points to ${headers.location}`;
-  const told = detail ?? title ?? (code === undefined ? 'which is no answer of Config Guardian' : code);
+  const elsewhere = headers.location === undefined ? '' : `with a redirect to ${headers.location}`;
+  const told = detail ?? title ?? (code === undefined ? 'this is not a Config Guardian response' : code);
   const retryAfterMs = (Number(headers['retry-after']) || 0) * 1_000;
-  return new Refused(statusCode, code, retryAfterMs, `${node} answered ${statusCode}${elsewhere}: ${told}`);
+  return new Refused(statusCode, code, retryAfterMs, `${node} returned HTTP ${statusCode}${elsewhere}: ${told}`);
 }
 
 function problemIn(body: string): { type?: unknown; detail?: unknown; title?: unknown } {

@@ -1,4 +1,4 @@
-/** The nodes in random order, so that clients spread over them. The client stays with a node until it fails. */
+/** The nodes in random order, which spreads clients across the cluster. A client stays with one node until it fails. */
 export class Nodes {
   readonly #urls: readonly URL[];
   #place = 0;
@@ -6,8 +6,8 @@ export class Nodes {
 
   constructor(urls: readonly URL[], random: () => number) {
     this.#urls = urls
-      .map((url) => ({ url, place: random() }))
-      .sort((one, other) => one.place - other.place)
+      .map((url) => ({ url, rank: random() }))
+      .sort((one, other) => one.rank - other.rank)
       .map(({ url }) => url);
   }
 
@@ -24,7 +24,7 @@ export class Nodes {
     return [...this.#urls.slice(this.#place), ...this.#urls.slice(0, this.#place)];
   }
 
-  /** Whether every node was tried since the last success. */
+  /** Whether every node has been tried since the last success. */
   get wereAllAsked(): boolean {
     return this.#asked > this.count;
   }

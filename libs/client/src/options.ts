@@ -4,42 +4,43 @@ import { ConfigError } from './config-error';
 import { HeldValue } from './held-value';
 import { findProxy, parseProxy } from './proxies';
 
-/** The type of the content for each key. */
+/** Maps each config key to the type of its content. */
 export type AnyConfigs = Record<string, unknown>;
 
 export interface ConnectOptions<Configs extends object = AnyConfigs> {
-  /** The nodes, such as `https://cg-1.example.com`. One of them, or a balancer in front of them, is enough. */
+  /** Node URLs, such as `https://cg-1.example.com`. A single node or a load balancer is enough. */
   readonly urls: string | readonly string[];
-  /** The API key of the project, or what reads it. It is read again when the nodes refuse it. */
+  /** The project's API key, or a function that returns it. The function is called again when the key is rejected. */
   readonly apiKey: string | (() => string | Promise<string>);
-  /** The name of the service, as `GET /v1/projects/{id}/instances` shows it. At most 64 bytes, percent-encoded. */
+  /** The service name, as shown by `GET /v1/projects/{id}/instances`. At most 64 bytes when percent-encoded. */
   readonly app: string;
-  /** Tells the instances of a service apart. By default the name of the host. */
+  /** Identifies this instance of the service. Defaults to the host name. */
   readonly instance?: string;
-  /** Only these configs, at most 200. By default the whole project. */
+  /** The configs to load, at most 200. Defaults to the whole project. */
   readonly keys?: readonly (keyof Configs & string)[];
-  /** Where the values are kept for a start without any node. */
+  /** A file in which to cache the values, so that the service can start while no node is reachable. */
   readonly cacheFile?: string;
-  /** The longest time that `connect` takes. 5,000 by default. */
+  /** How long `connect` waits for a node, in milliseconds. Defaults to 5,000. */
   readonly waitMs?: number;
-  /** Values for configs that are not there, and for a start without nodes and cache file. */
+  /** Values for configs that do not exist, and for starting without a node or cache file. */
   readonly defaults?: Partial<Configs>;
-  /** Certificates, for nodes with a private authority or that ask for one of the client. */
+  /** TLS options, for nodes that use a private CA or require a client certificate. */
   readonly tls?: Pick<SecureContextOptions, 'ca' | 'cert' | 'key' | 'passphrase'>;
   /**
-   * The address of an HTTP proxy for all nodes, also for those on this machine; null for none. By default `HTTP_PROXY`,
-   * `HTTPS_PROXY` and `NO_PROXY` say it.
+   * The URL of an HTTP proxy for all nodes, including local ones, or null for no proxy. Defaults to `HTTP_PROXY`,
+   * `HTTPS_PROXY` and `NO_PROXY`.
    */
   readonly proxy?: string | null;
   /**
-   * A change counts as applied when the service says so with `sayApplied`. By default it does when its listeners were called.
+   * If true, a change counts as applied only once the service calls `sayApplied`. By default, it counts once its
+   * listeners have been called.
    */
   readonly saysApplied?: boolean;
-  /** Called with warnings that need attention. By default `process.emitWarning`. */
+  /** Receives warnings that need attention. Defaults to `process.emitWarning`. */
   readonly warn?: (message: string) => void;
 }
 
-/** The options, checked. */
+/** The validated options. */
 export interface Settings {
   readonly urls: readonly URL[];
   readonly apiKey: () => Promise<string>;
@@ -63,13 +64,16 @@ const known: Readonly<Record<keyof ConnectOptions, true>> = {
 const keyPattern = /^[A-Za-z0-9][A-Za-z0-9._-]{0,254}$/;
 const [mostKeys, mostNameBytes, mostWaitMs] = [200, 64, 600_000];
 
-/** Throws `invalid-option`, with the name of the option and what it takes. */
+/** Validates the options. Throws `invalid-option` with the option's name and the expected value. */
 export function parseOptions<Configs extends object>(options: ConnectOptions<Configs>): Settings {
   if (typeof options !== 'object' || options === null)
     refuse('options', options, 'an object with urls, apiKey and app');
   const strange = Object.keys(options).find((name) => !(name in known));
   if (strange !== undefined)
-    throw new ConfigError('invalid-option', `There is no option ${strange}, only ${Object.keys(known).join(', ')}.`);
+    throw new ConfigError(
+      'invalid-option',
+      `Unknown option ${strange}. Valid options: ${Object.keys(known).join(', ')}.`,
+    );
   const {
     apiKey,
     app,
@@ -83,11 +87,11 @@ export function parseOptions<Configs extends object>(options: ConnectOptions<Con
     warn = emitWarning,
   } = options;
   if (typeof apiKey !== 'function') keyOf(apiKey);
-  if (cacheFile !== null && !isText(cacheFile)) refuse('cacheFile', cacheFile, 'the path of a file');
+  if (cacheFile !== null && !isText(cacheFile)) refuse('cacheFile', cacheFile, 'a file path');
   if (typeof waitMs !== 'number' || !(waitMs >= 1 && waitMs <= mostWaitMs))
-    refuse('waitMs', waitMs, `milliseconds, from 1 to ${mostWaitMs}`);
+    refuse('waitMs', waitMs, `a number of milliseconds from 1 to ${mostWaitMs}`);
   if (typeof saysApplied !== 'boolean') refuse('saysApplied', saysApplied, 'true or false');
-  if (typeof warn !== 'function') refuse('warn', warn, 'a function that takes a text');
+  if (typeof warn !== 'function') refuse('warn', warn, 'a function that takes a string');
   const urls = urlsOf(options.urls);
   return {
     ...{ urls, proxies: proxiesOf(urls, proxy, warn) },
@@ -111,17 +115,17 @@ export function defaultsOf(values: object): ReadonlyMap<string, HeldValue> {
 
 export function jsonOf(key: string, value: unknown): string {
   const text = JSON.stringify(value) as string | undefined;
-  return text ?? refuse(key, value, 'a value that JSON can hold');
+  return text ?? refuse(key, value, 'a JSON-serializable value');
 }
 
 function urlsOf(urls: unknown): readonly URL[] {
   const list: unknown = typeof urls === 'string' ? [urls] : urls;
   if (!Array.isArray(list) || list.length === 0)
-    refuse('urls', urls, 'at least one address, such as http://127.0.0.1:8080');
+    refuse('urls', urls, 'at least one URL, such as http://127.0.0.1:8080');
   return list.map((text: unknown) => {
     const url = typeof text === 'string' && URL.canParse(text) ? new URL(text) : undefined;
     if (!url || !/^https?:$/.test(url.protocol) || url.search !== '' || url.hash !== '' || url.username !== '')
-      return refuse('urls', text, 'addresses such as https://cg-1.example.com:8080');
+      return refuse('urls', text, 'URLs such as https://cg-1.example.com:8080');
     return url;
   });
 }
@@ -135,7 +139,7 @@ function proxiesOf(
   const given =
     proxy === undefined
       ? undefined
-      : (isText(proxy) && parseProxy(proxy)) || refuse('proxy', proxy, 'an address such as http://proxy:3128, or null');
+      : (isText(proxy) && parseProxy(proxy)) || refuse('proxy', proxy, 'a URL such as http://proxy:3128, or null');
   const proxies = new Map<URL, URL>();
   for (const url of urls) {
     const found = given ?? proxyOfEnvironment(url, warn);
@@ -144,51 +148,51 @@ function proxiesOf(
   return proxies;
 }
 
-/** Other programs may understand what stands there, so it keeps nobody from starting. */
+/** An unusable proxy variable only causes a warning, because it may be meant for other programs. */
 function proxyOfEnvironment(url: URL, warn: (message: string) => void): URL | undefined {
   try {
     return findProxy(url);
   } catch (error) {
-    warn(`${url.origin} is asked without a proxy: ${(error as Error).message}.`);
+    warn(`Connecting to ${url.origin} without a proxy: ${(error as Error).message}.`);
     return undefined;
   }
 }
 
-/** Removes white space: files end with a line break, which a header must not contain. */
+/** Validates and trims the key. Files usually end with a line break, which a header must not contain. */
 function keyOf(apiKey: unknown): string {
   const key = typeof apiKey === 'string' ? apiKey.trim() : apiKey;
   const mistake = mistakeIn(key);
   if (mistake === undefined) return key as string;
   throw new ConfigError(
     'invalid-option',
-    `apiKey: takes the API key of a project, which begins with cfg_, or a function that reads it. ${mistake}`,
+    `apiKey: expected a project API key, which starts with cfg_, or a function that returns one. ${mistake}`,
   );
 }
 
-/** Says what was given instead of an API key, without showing it: it may be another secret. */
+/** Describes what is wrong with the key without printing it, because it may be another secret. */
 function mistakeIn(key: unknown): string | undefined {
-  if (key === undefined || key === null) return 'It is not set: is there a variable with this name?';
-  if (typeof key !== 'string') return `This is of the type ${typeof key}.`;
-  if (key === '') return 'It is empty: is the variable or the file set?';
-  if (key.startsWith('cgt_')) return 'This is a token for programs, with which cg and the API work.';
-  if (/^Bearer\s/i.test(key)) return 'Leave out "Bearer".';
-  return /^[\x21-\x7e]+$/.test(key) ? undefined : 'This has characters that no API key has.';
+  if (key === undefined || key === null) return 'It is not set. Check the name of the variable.';
+  if (typeof key !== 'string') return `Got a value of type ${typeof key}.`;
+  if (key === '') return 'It is empty. Check the variable or file.';
+  if (key.startsWith('cgt_')) return 'Got an API token, which is for cg and the management API.';
+  if (/^Bearer\s/i.test(key)) return 'Remove the "Bearer" prefix.';
+  return /^[\x21-\x7e]+$/.test(key) ? undefined : 'It contains characters that an API key cannot have.';
 }
 
 function nameOf(option: 'app' | 'instance', name: unknown): string {
   const isName = isText(name) && !/\p{Surrogate}/u.test(name) && encodeURIComponent(name).length <= mostNameBytes;
-  return isName ? name : refuse(option, name, `a name of 1 to ${mostNameBytes} bytes, percent-encoded`);
+  return isName ? name : refuse(option, name, `a name of 1 to ${mostNameBytes} bytes when percent-encoded`);
 }
 
 function keysOf(keys: unknown): readonly string[] {
   if (!Array.isArray(keys) || keys.length === 0 || keys.length > mostKeys)
-    refuse('keys', keys, `a list of 1 to ${mostKeys} config keys; leave it out for the whole project`);
+    refuse('keys', keys, `a list of 1 to ${mostKeys} config keys (omit it for the whole project)`);
   return [...new Set(keys.map((key) => requireKey('keys', key)))].sort();
 }
 
 function requireKey(option: string, key: unknown): string {
   if (!isText(key) || !keyPattern.test(key))
-    refuse(option, key, 'config keys: letters from A to Z, digits, dots, hyphens and underscores');
+    refuse(option, key, 'config keys made of ASCII letters, digits, dots, hyphens and underscores');
   return key;
 }
 
@@ -198,5 +202,5 @@ const emitWarning = (message: string): void => process.emitWarning(message, 'Con
 
 export function refuse(option: string, value: unknown, accepted: string): never {
   const shown = value === undefined ? 'nothing' : (JSON.stringify(value) ?? String(value)).slice(0, 100);
-  throw new ConfigError('invalid-option', `${option}: takes ${accepted}, not ${shown}`);
+  throw new ConfigError('invalid-option', `${option}: expected ${accepted}, got ${shown}`);
 }

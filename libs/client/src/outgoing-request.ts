@@ -7,7 +7,7 @@ import { isIP } from 'node:net';
 import type { SecureContextOptions } from 'node:tls';
 import { connect as connectTls } from 'node:tls';
 
-/** Keep or close connections, by the protocol of the address. */
+/** The HTTP agents by URL protocol. They decide whether connections are kept alive. */
 export interface Agents {
   readonly 'http:': HttpAgent;
   readonly 'https:': HttpsAgent;
@@ -16,10 +16,10 @@ export interface Agents {
 export interface OutgoingOptions {
   readonly method: string;
   readonly headers: OutgoingHttpHeaders;
-  /** Cancels the request at any moment. `ClientRequest.destroy` does not while a proxy is asked for the connection. */
+  /** Cancels the request at any stage. `ClientRequest.destroy` has no effect while a proxy tunnel is being set up. */
   readonly signal: AbortSignal;
   readonly agents: Agents;
-  /** For the connection to the address itself, not to the proxy. */
+  /** Applies to the connection to the target, not to the proxy. */
   readonly tls: SecureContextOptions;
   /** See `findProxy`. */
   readonly proxy: URL | undefined;
@@ -27,7 +27,7 @@ export interface OutgoingOptions {
   readonly holds: boolean;
 }
 
-/** Begins a request, through a proxy if there is one. The caller writes the body and ends it. */
+/** Starts a request, through a proxy if one is set. The caller writes the body and ends the request. */
 export function beginRequest(target: URL, options: OutgoingOptions): ClientRequest {
   const { method, headers, signal, agents, tls, proxy, holds } = options;
   const common = { method, headers, signal };
@@ -39,7 +39,7 @@ export function beginRequest(target: URL, options: OutgoingOptions): ClientReque
         ? requestHttps(target, { ...common, createConnection: tunnelled(target, proxy, options) })
         : requestAt(proxy, agents, {
             ...common,
-            // A proxy is asked for the whole address (RFC 9112, 3.2.2).
+            // A request to a proxy uses the absolute URL (RFC 9112, section 3.2.2).
             path: target.href,
             headers: { Host: target.host, ...authorizationFor(proxy), ...headers },
           });
@@ -48,8 +48,8 @@ export function beginRequest(target: URL, options: OutgoingOptions): ClientReque
 }
 
 /**
- * Lets the process end while the socket is open. Node tries the addresses of a host one after the other, each with a new
- * handle that keeps the process alive again.
+ * Lets the process exit while the socket is open. Node tries a host's addresses in turn, each with a new handle that
+ * must be unreferenced again.
  */
 function letGo(socket: Socket): void {
   const unref = (): void => void socket.unref();
@@ -57,7 +57,7 @@ function letGo(socket: Socket): void {
   socket.on('connectionAttempt', unref).once('connect', unref);
 }
 
-/** Asks the proxy for a connection to the target, which then is encrypted from end to end. */
+/** Opens a CONNECT tunnel through the proxy, with end-to-end TLS to the target. */
 function tunnelled(
   target: URL,
   proxy: URL,
@@ -101,7 +101,7 @@ function authorizationFor({ username, password }: URL): OutgoingHttpHeaders {
   return { 'Proxy-Authorization': `Basic ${Buffer.from(credentials).toString('base64')}` };
 }
 
-/** A password may have a percent sign that nobody has encoded. */
+/** Tolerates a password with an unencoded percent sign. */
 function decoded(text: string): string {
   try {
     return decodeURIComponent(text);

@@ -1,6 +1,6 @@
 import type { Clock } from './clock';
 
-/** Resolves after this time, or when the signal is aborted. */
+/** Resolves after `ms`, or when the signal is aborted. */
 export function pause(clock: Clock, ms: number, signal: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
     if (signal.aborted) return resolve();

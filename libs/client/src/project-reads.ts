@@ -7,7 +7,7 @@ import { parseConfig, parseProject, parseUnavailable } from './received-config';
 import type { ReceivedConfig } from './received-config';
 
 export interface ReadRequest {
-  /** local: the state of the node, even if it has lost the others. */
+  /** `local` returns the node's own state, even if it is partitioned from the cluster. */
   readonly consistency: 'linearizable' | 'local';
   readonly patienceMs: number;
   readonly signal: AbortSignal;
@@ -15,10 +15,10 @@ export interface ReadRequest {
   readonly headers?: Readonly<Record<string, string>>;
 }
 
-/** Reads of the public API. */
+/** Reads configs through the public API. */
 export class ProjectReads {
   readonly #keys: string | undefined;
-  /** The ETag of the last response with all values, and the API key that it was for. */
+  /** The ETag of the last full response, and the API key that it was requested with. */
   #known: Known | undefined;
 
   constructor(
@@ -30,14 +30,14 @@ export class ProjectReads {
     this.#keys = keys === null ? undefined : `keys=${keys.join()}`;
   }
 
-  /** All values. */
+  /** Reads all values. */
   async all(node: URL, request: ReadRequest): Promise<ProjectValues> {
     const { answer, apiKey, ...position } = await this.#read(node, '/v1/read', request);
     this.#known = { apiKey, etag: answer.headers.etag };
     return { ...position, configs: parseAnswer(node, () => parseProject(answer.body)) };
   }
 
-  /** Reads all values if they have changed since the last such read; otherwise only their index. */
+  /** Reads all values if they have changed since the last full read. Otherwise returns only their index. */
   async news(node: URL, request: ReadRequest): Promise<Omit<ProjectValues, 'configs'> & Partial<ProjectValues>> {
     const { answer, apiKey, ...position } = await this.#read(node, '/v1/read', request, this.#known);
     if (answer.status === 304) return position;
@@ -45,9 +45,9 @@ export class ProjectReads {
     return { ...position, configs: parseAnswer(node, () => parseProject(answer.body)) };
   }
 
-  /** Like `all`, but accepts a response without the configs that the node cannot decrypt. */
+  /** Like `all`, but accepts a response that omits the configs that the node cannot decrypt. */
   async partial(node: URL, request: ReadRequest): Promise<PartialValues> {
-    // The values will no longer be those of the last ETag.
+    // The values will no longer match the last ETag.
     this.#known = undefined;
     const headers = { 'X-Config-Partial': 'true' };
     const { answer, index, project, ageMs } = await this.#read(node, '/v1/read', { ...request, headers });
@@ -55,7 +55,7 @@ export class ProjectReads {
     return { index, project, ageMs, ...parseAnswer(node, parse) };
   }
 
-  /** One value. */
+  /** Reads one config. */
   async one(node: URL, key: string, request: ReadRequest): Promise<ReceivedConfig> {
     const { answer } = await this.#read(node, `/v1/read/${key}`, request);
     return parseAnswer(node, () => parseConfig(answer.body));
@@ -74,7 +74,8 @@ export class ProjectReads {
     const askedAt = this.clock.now();
     const answer = await this.requests.ask(node, apiKey, { path: target, headers, ...rest });
     const index = Number(answer.headers['x-config-index']);
-    if (!Number.isSafeInteger(index)) throw new Unreachable(`${node.origin} answers, but is no node`);
+    if (!Number.isSafeInteger(index))
+      throw new Unreachable(`${node.origin} responded, but is not a Config Guardian node`);
     const ageAtNode = Number(answer.headers['x-config-age'] ?? 0);
     return { answer, apiKey, index, project, ageMs: this.clock.now() - askedAt + ageAtNode };
   }
@@ -91,7 +92,7 @@ function parseAnswer<Value>(node: URL, parse: () => Value): Value {
   try {
     return parse();
   } catch {
-    // The reason would quote the values, and this may get into a log.
-    throw new Unreachable(`${node.origin} sent what cannot be read as configs`);
+    // Drop the parser's message: it would quote config values, and this error may be logged.
+    throw new Unreachable(`${node.origin} sent a response that cannot be parsed as configs`);
   }
 }

@@ -7,21 +7,19 @@ loopback.addSubnet('127.0.0.0', 8, 'ipv4');
 loopback.addAddress('::1', 'ipv6');
 
 /**
- * The proxy that the environment names for this address, as curl and others read it: `HTTP_PROXY` or `HTTPS_PROXY`, in lower
- * case first, unless `NO_PROXY` names the host. This machine itself is never reached through a proxy. Throws an error that
- * names the variable if its value is not the address of an HTTP proxy.
+ * Finds the proxy for a URL as curl does: `HTTP_PROXY` or `HTTPS_PROXY`, preferring lower case, unless `NO_PROXY`
+ * matches the host. Loopback addresses never use a proxy. Throws an error that names the variable if it is not an HTTP
+ * proxy URL.
  */
 export function findProxy(target: URL, environment: Environment = process.env): URL | undefined {
   const name = target.protocol === 'https:' ? 'HTTPS_PROXY' : 'HTTP_PROXY';
   const address = valueOf(environment, name);
   if (address === '' || isLoopback(hostOf(target)) || isExcepted(target, valueOf(environment, 'NO_PROXY')))
     return undefined;
-  return (
-    parseProxy(address) ?? fail(`${name} takes the address of an HTTP proxy, such as http://proxy.example.com:3128`)
-  );
+  return parseProxy(address) ?? fail(`${name} must be the URL of an HTTP proxy, such as http://proxy.example.com:3128`);
 }
 
-/** Undefined if the text is not the address of an HTTP proxy. The scheme may be left out. */
+/** Returns undefined if the text is not an HTTP proxy URL. The scheme is optional. */
 export function parseProxy(text: string): URL | undefined {
   const whole = text.includes('://') ? text : `http://${text}`;
   const url = URL.canParse(whole) ? new URL(whole) : undefined;
@@ -31,7 +29,7 @@ export function parseProxy(text: string): URL | undefined {
 const valueOf = (environment: Environment, name: string): string =>
   (environment[name.toLowerCase()] || environment[name] || '').trim();
 
-/** Without the brackets of an IPv6 address, and without the dot that may end a full name. */
+/** Strips IPv6 brackets and the trailing dot of a fully qualified name. */
 const hostOf = ({ hostname }: URL): string => hostname.replace(/^\[(.*)\]$/, '$1').replace(/\.$/, '');
 
 const isLoopback = (host: string): boolean =>
@@ -47,7 +45,7 @@ function isExcepted(target: URL, exceptions: string): boolean {
   });
 }
 
-/** `name` is `*`, a domain, which stands for all hosts below it too, an address, or a range such as 10.0.0.0/8. */
+/** `name` is `*`, a domain (which includes its subdomains), an IP address, or a range such as 10.0.0.0/8. */
 function covers(name: string, host: string): boolean {
   if (name === '*') return true;
   if (isIP(host) !== 0) return isInRange(host, name);

@@ -1,33 +1,33 @@
 import { jsonItems, jsonMembers } from './json-text';
 
-/** A config as received from a node. `text` is its content; null after a deletion. */
+/** A config as received from a node. `text` is its content, or null if it was deleted. */
 export interface ReceivedConfig {
   readonly key: string;
   readonly version: number;
   readonly text: string | null;
 }
 
-/** The body of `GET /v1/read`, and the data of a `resync`. Throws a SyntaxError for anything else. */
+/** Parses the body of `GET /v1/read` or the data of a `resync` event. Throws a SyntaxError for anything else. */
 export function parseProject(text: string): readonly ReceivedConfig[] {
   JSON.parse(text);
   for (const { name, start } of jsonMembers(text)) if (name === 'items') return itemsFrom(text, start);
   throw new SyntaxError('no items');
 }
 
-/** The keys that a partial response leaves out. Call `parseProject` first, which checks the syntax. */
+/** Returns the keys that a partial response omits. Call `parseProject` first, which validates the syntax. */
 export function parseUnavailable(text: string): readonly string[] {
   for (const { name, start, end } of jsonMembers(text))
     if (name === 'unavailable') return (JSON.parse(text.slice(start, end)) as readonly unknown[]).map(String);
   return [];
 }
 
-/** The data of a `changes`. */
+/** Parses the data of a `changes` event. */
 export function parseChanges(text: string): readonly ReceivedConfig[] {
   JSON.parse(text);
   return itemsFrom(text, 0);
 }
 
-/** The data of a `change`, and the body of `GET /v1/read/{key}`. */
+/** Parses the data of a `change` event or the body of `GET /v1/read/{key}`. */
 export function parseConfig(text: string): ReceivedConfig {
   JSON.parse(text);
   return configAt(text, 0);
@@ -51,5 +51,5 @@ function configAt(text: string, from: number): ReceivedConfig {
   return { key, version, text: content ?? null };
 }
 
-/** Copies the text, because a substring keeps the whole string in memory. */
+/** Copies the string, because a substring would keep the whole response in memory. */
 const apart = (part: string): string => Buffer.from(part).toString();

@@ -3,7 +3,7 @@ import { ClientWorld } from './client-of-test';
 
 const [servers, services] = [anAuthority('servers'), anAuthority('services')];
 
-describe('a node, or a proxy before it, that asks for a certificate', () => {
+describe('connecting to a node or proxy that requires a client certificate', () => {
   const world = new ClientWorld();
   beforeAll(async () => {
     const asking = { requestCert: true, rejectUnauthorized: true, ca: services.ca };
@@ -11,17 +11,19 @@ describe('a node, or a proxy before it, that asks for a certificate', () => {
   });
   afterAll(() => world.end());
 
-  it('is shown the one of the options', async () => {
+  it('presents the certificate from the options', async () => {
     const config = await world.connect({ tls: { ...services.issue('checkout'), ca: servers.ca } });
     expect(config.get('app')).toBe(1);
   });
 
   it.each([
-    ['none', {}],
-    ['one of another authority', servers.issue('checkout')],
-  ])('lets in nobody who has %s', async (_what, own) => {
+    ['no certificate', {}],
+    ['a certificate from another CA', servers.issue('checkout')],
+  ])('is rejected with %s', async (_what, own) => {
     const passing = setInterval(() => world.clock.advance(100), 1);
-    await expect(world.connect({ tls: { ...own, ca: servers.ca } })).rejects.toThrow('No node told the configs');
+    await expect(world.connect({ tls: { ...own, ca: servers.ca } })).rejects.toThrow(
+      'Could not load the configs from any node',
+    );
     clearInterval(passing);
   });
 });

@@ -6,14 +6,14 @@ import { ScriptedNode } from './scripted-node';
 import { SentRequests } from './sent-requests';
 import { SimulatedClock } from './simulated-clock';
 
-/** Nodes and clients of one test, freed by `end`. */
+/** The nodes and clients of one test. `end` closes them all. */
 export class ClientWorld {
   readonly clock = new SimulatedClock();
   readonly warnings: string[] = [];
   readonly nodes: ScriptedNode[] = [];
-  /** Reads and streams, without the reports of what was applied. */
+  /** Records reads and streams, but not applied-index reports. */
   readonly sent = new SentRequests(({ method }) => method === 'GET');
-  /** 0: pauses are the shortest that there are, and nodes are asked in their order. */
+  /** The value that `random` returns. With 0, delays are minimal and nodes are tried in order. */
   chance = 0;
   readonly #clients: LiveConfigs[] = [];
 

@@ -9,7 +9,7 @@ afterEach(() => world.end());
 const second = 1_000;
 const following = (node: ScriptedNode): Promise<true> => eventually('a stream', () => node.streams.size === 1);
 
-/** Lets time pass in small steps, with turns for the sockets between them. */
+/** Advances the clock in small steps, letting socket I/O run in between. */
 async function advance(ms: number, meanwhile: () => void = () => undefined): Promise<void> {
   for (let left = ms; left > 0; left -= 500) {
     world.clock.advance(500);
@@ -18,8 +18,8 @@ async function advance(ms: number, meanwhile: () => void = () => undefined): Pro
   }
 }
 
-describe('a stream', () => {
-  it('brings changes, deletions and whole states, and each change once', async () => {
+describe('watch stream', () => {
+  it('delivers changes, deletions and snapshots, each exactly once', async () => {
     const node = await world.node({ a: 1, b: 1 });
     const config = await world.connect();
     await following(node);
@@ -29,10 +29,10 @@ describe('a stream', () => {
     node.send(`id: 11\nevent: change\ndata: {"key":"a","version":9,"content":9}\n\n`);
     node.change({ a: 3 });
     node.configs.set('c', { version: 1, content: '1' });
-    // A restored backup: the state is older, and right.
+    // Simulates a restored backup: the index goes backwards, and the client must accept it.
     node.index = 5;
     node.resync();
-    await eventually('all was told', () => told.length === 3);
+    await eventually('all notifications arrive', () => told.length === 3);
     expect(told).toEqual([
       [
         ['a', 1, 2, 11],
@@ -44,12 +44,12 @@ describe('a stream', () => {
     expect(config.status.index).toBe(5);
   });
 
-  it('is given up after 15 s of silence, and goes on at another node from the same index', async () => {
+  it('fails over after 15 s without data, and resumes from the same index', async () => {
     const [silent, other] = [await world.node({ a: 1 }), await world.node({ a: 1 })];
     await world.connect();
     await following(silent);
     silent.change({ a: 2 });
-    await eventually('it is there', () => world.clock.has(15 * second));
+    await eventually('the idle timer is set', () => world.clock.has(15 * second));
     await advance(14 * second);
     expect(silent.streams.size).toBe(1);
     await advance(3 * second);
@@ -59,11 +59,11 @@ describe('a stream', () => {
   });
 
   it.each([
-    ['from the same index with a new key of the same project', 'cfg_aaaaaaaaaaaa_new', '10'],
-    ['with everything when the new key is of another project', 'cfg_bbbbbbbbbbbb_new', '0'],
-  ])('goes on %s', async (_how, next, lastEventId) => {
+    ['from the same index with a rotated key of the same project', 'cfg_aaaaaaaaaaaa_new', '10'],
+    ['with a full snapshot if the new key belongs to another project', 'cfg_bbbbbbbbbbbb_new', '0'],
+  ])('resumes %s', async (_how, next, lastEventId) => {
     const node = await world.node({ a: 'staging' });
-    // The first key does not show its project: the node tells it.
+    // The first key does not encode its project, so the node reports it.
     let apiKey = 'cfg_of_an_older_node';
     node.scope = 'aaaaaaaaaaaa-cccccccccccc';
     const config = await world.connect({ apiKey: () => apiKey });
@@ -78,27 +78,27 @@ describe('a stream', () => {
     node.endStreams();
     await advance(4 * second);
     await following(node);
-    await eventually('the values are of the key', () => config.get('a') === (isOther ? 'production' : 'staging'));
+    await eventually('the values match the new key', () => config.get('a') === (isOther ? 'production' : 'staging'));
     const streams = node.requestsTo('/v1/watch').filter(({ headers }) => headers['x-api-key'] === next);
     expect(streams.map(({ headers }) => headers['last-event-id'])).toEqual([lastEventId]);
     expect(node.requestsTo('/v1/watch')[1]?.headers['last-event-id']).toBe('10');
   });
 
-  it('leaves a node that has lost the others', async () => {
+  it('leaves a partitioned node', async () => {
     const [cutOff, other] = [await world.node({ a: 1 }), await world.node({ a: 1 })];
     const config = await world.connect();
     await following(cutOff);
     cutOff.ageMs = 15 * second;
     cutOff.beat();
-    await eventually('the age is told', () => config.status.ageMs >= 0 && cutOff.streams.size === 1);
+    await eventually('the age is reported', () => config.status.ageMs >= 0 && cutOff.streams.size === 1);
     cutOff.ageMs = 15 * second + 1;
     cutOff.beat();
-    await eventually('it has left', () => cutOff.streams.size === 0);
+    await eventually('the stream is closed', () => cutOff.streams.size === 0);
     await advance(2 * second);
     await following(other);
   });
 
-  it('tells how old the values may be, and refuses them to whoever needs newer ones', async () => {
+  it('reports the age of the values, and enforces maxAgeMs', async () => {
     const node = await world.node({ stop: false });
     const config = await world.connect();
     await following(node);
@@ -112,12 +112,12 @@ describe('a stream', () => {
     node.endStreams();
     await advance(20 * second);
     expect(() => config.get('stop', { maxAgeMs: 15 * second })).toThrow(
-      /The values \(live\) may be \d+ ms old; 15000 ms are accepted/,
+      /The values \(live\) may be \d+ ms old, but maxAgeMs is 15000/,
     );
     expect(config.get('stop')).toBe(false);
   });
 
-  it('waits from one to ten seconds between rounds through all nodes', async () => {
+  it('waits between one and ten seconds after each round through all nodes', async () => {
     const nodes = [await world.node({ a: 1 }), await world.node({ a: 1 })];
     await world.connect();
     await following(nodes[0] as ScriptedNode);
@@ -139,7 +139,7 @@ describe('a stream', () => {
     expect(world.sent.mostOpen).toBe(1);
   });
 
-  it('keeps the values while the API key is refused, and goes on with the new one', async () => {
+  it('keeps the values while the API key is rejected, and resumes with the new key', async () => {
     const node = await world.node({ a: 1 });
     let apiKey = 'cfg_old';
     const config = await world.connect({ apiKey: () => apiKey });
@@ -150,17 +150,17 @@ describe('a stream', () => {
     const tries = node.requestsTo('/v1/watch').length;
     await advance(100 * second);
     expect(node.requestsTo('/v1/watch').length - tries).toBeLessThanOrEqual(4);
-    expect([config.get('a'), world.warnings]).toEqual([1, [expect.stringContaining('The API key is refused')]]);
+    expect([config.get('a'), world.warnings]).toEqual([1, [expect.stringContaining('The API key was rejected')]]);
     apiKey = 'cfg_new';
     node.change({ a: 2 });
     await advance(60 * second);
-    await eventually('the change came', () => config.get('a') === 2);
+    await eventually('the change arrives', () => config.get('a') === 2);
     expect(node.requestsTo('/v1/watch').at(-1)?.headers['x-api-key']).toBe('cfg_new');
   });
 });
 
-describe('a node that was set up anew, and knows no API key', () => {
-  it('is left for another one, at the start and later', async () => {
+describe('a freshly installed node that rejects the API key', () => {
+  it('is skipped at startup and on failover', async () => {
     const [stranger, good] = [await world.node(), await world.node({ a: 1 })];
     stranger.acceptedKey = 'cfg_of_another_cluster';
     const config = await world.connect();
@@ -176,8 +176,8 @@ describe('a node that was set up anew, and knows no API key', () => {
   });
 });
 
-describe('where streams do not get through', () => {
-  it('asks every ten seconds after two minutes, tries a stream every five minutes, and returns to it', async () => {
+describe('polling fallback', () => {
+  it('polls every ten seconds after two minutes without a stream, retries streaming every five minutes, and switches back', async () => {
     const node = await world.node({ a: 1 });
     node.mood = 'buffered';
     const config = await world.connect();
@@ -187,7 +187,7 @@ describe('where streams do not get through', () => {
     node.change({ a: 2 });
     await advance(15 * second);
     expect(config.get('a')).toBe(2);
-    expect(world.warnings).toEqual([expect.stringContaining('Streams of changes do not get through')]);
+    expect(world.warnings).toEqual([expect.stringContaining('Watch streams are not getting through')]);
     const [polls, streams] = [node.requestsTo('/v1/read').length, node.requestsTo('/v1/watch').length];
     await advance(600 * second);
     expect(node.requestsTo('/v1/watch').length - streams).toBe(2);
@@ -204,7 +204,7 @@ describe('where streams do not get through', () => {
     expect(world.sent.mostOpen).toBe(1);
   });
 
-  it('does not take a long outage for that', async () => {
+  it('does not mistake a long outage for blocked streams', async () => {
     const node = await world.node({ a: 1 });
     await world.connect();
     await following(node);
@@ -217,8 +217,8 @@ describe('where streams do not get through', () => {
   });
 });
 
-describe('a confirmed value', () => {
-  it('is what a majority has, and comes with all that changed together', async () => {
+describe('confirm', () => {
+  it("returns the quorum's value, and applies everything that changed with it", async () => {
     const node = await world.node({ a: 1, b: 1 });
     const config = await world.connect();
     await following(node);
@@ -230,21 +230,21 @@ describe('a confirmed value', () => {
     expect(await config.confirm('a')).toBe(2);
     expect(node.seen.map(({ path }) => path)).toEqual(['/v1/read/a']);
     node.change({ a: undefined });
-    await expect(config.confirm('a')).rejects.toThrow('There is no config "a"');
+    await expect(config.confirm('a')).rejects.toThrow('Config "a" does not exist');
     node.mood = 'alone';
-    await expect(config.confirm('b')).rejects.toThrow('No majority of the nodes confirms b: ');
+    await expect(config.confirm('b')).rejects.toThrow('Could not confirm b with a quorum of nodes: ');
   });
 });
 
-describe('what was applied', () => {
-  it('is reported within two seconds, once for changes that come together, and the end too', async () => {
+describe('applied-index reports', () => {
+  it('are sent within two seconds, batched, and once more on close', async () => {
     const node = await world.node({ a: 1 });
     const config = await world.connect({ app: 'shop é', instance: 'one' });
     await following(node);
-    // The longest that a report waits for others.
+    // Use the maximum report delay.
     world.chance = 1;
     for (let value = 2; value < 9; value += 1) node.change({ a: value });
-    await eventually('all is there', () => config.get('a') === 8);
+    await eventually('all changes arrive', () => config.get('a') === 8);
     await advance(2 * second);
     const reports = () => node.requestsTo('/v1/watch/applied').map(({ body }) => JSON.parse(body));
     await eventually('it was reported', () => reports().length > 0);
@@ -252,11 +252,11 @@ describe('what was applied', () => {
     expect(node.requestsTo('/v1/watch')[0]?.headers['x-config-app']).toBe('shop%20%C3%A9');
     await config.close();
     expect(reports().at(-1)).toMatchObject({ index: 17, leaving: true });
-    await eventually('nothing is left', () => node.streams.size === 0);
+    await eventually('the stream is closed', () => node.streams.size === 0);
     expect(node.open).toBe(0);
   });
 
-  it('is what the service says, if it wants to', async () => {
+  it('follow sayApplied if saysApplied is set', async () => {
     const node = await world.node({ a: 1 });
     const config = await world.connect({ saysApplied: true });
     await following(node);
@@ -273,24 +273,24 @@ describe('what was applied', () => {
     expect(said()).toEqual(['0']);
     await say(10);
     node.change({ a: 2 });
-    await eventually('the change is there', () => config.get('a') === 2);
+    await eventually('the change arrives', () => config.get('a') === 2);
     await advance(3 * second);
     await say(10);
     await say(11);
-    // What concerns others is applied without a word.
+    // Indexes that only affect other configs need no confirmation.
     node.index = 15;
     node.beat();
-    await eventually('it is later', () => config.status.index === 15);
+    await eventually('the index advances', () => config.status.index === 15);
     await say(11);
-    // A restored backup: what was said before is about another history.
+    // After a backup is restored, earlier confirmations belong to a different history.
     node.index = 7;
     node.configs.set('a', { version: 1, content: '0' });
     node.resync();
-    await eventually('the backup is there', () => config.get('a') === 0);
+    await eventually('the restored state arrives', () => config.get('a') === 0);
     await say(15);
     await say(7);
     expect(reported()).toEqual([10, 10, 11, 15, 0, 7]);
     const usual = await world.connect();
-    expect(() => usual.sayApplied(7)).toThrow('sayApplied: needs the option saysApplied of connect.');
+    expect(() => usual.sayApplied(7)).toThrow('sayApplied requires the saysApplied option of connect.');
   });
 });

@@ -8,8 +8,8 @@ interface Configs {
 
 const start = { checkout: { port: 80 }, mail: 'on' };
 
-describe('values and their listeners', () => {
-  it('gives the same frozen object until it changes', () => {
+describe('fromValues', () => {
+  it('returns the same frozen object until the config changes', () => {
     const config = fromValues<Configs>(start);
     const first = config.get('checkout');
     config.set('mail', 'off');
@@ -19,7 +19,7 @@ describe('values and their listeners', () => {
     expect([first.port, config.get('checkout').port, config.version('checkout')]).toEqual([80, 81, 2]);
   });
 
-  it('tells each listener after all that changed together is there', () => {
+  it('notifies listeners only after all changes of a batch are applied', () => {
     const config = fromValues<Configs>(start);
     const told: unknown[] = [];
     config.on('checkout', ({ before, after, index }) => told.push([before, after, index, config.get('mail')]));
@@ -34,18 +34,18 @@ describe('values and their listeners', () => {
     ]);
   });
 
-  it('tells of a deletion, and that there is nothing any more', () => {
+  it('reports a deletion, after which get throws', () => {
     const config = fromValues<Configs>(start);
     const told: ConfigChange[] = [];
     config.on('mail', (change) => told.push(change));
     config.set('mail', undefined);
     expect(told).toEqual([{ key: 'mail', before: 'on', after: undefined, version: null, index: 2 }]);
     expect(() => config.get('mail')).toThrow(
-      'There is no config "mail" and no default for it. This client knows checkout.',
+      'Config "mail" does not exist and has no default. Known configs include checkout.',
     );
   });
 
-  it('lets no listener harm another one, nor the process', async () => {
+  it('isolates listener errors from other listeners and from the process', async () => {
     const config = fromValues<Configs>(start);
     const warned = jest.spyOn(process, 'emitWarning').mockImplementation(() => undefined);
     const told: unknown[] = [];
@@ -66,14 +66,14 @@ describe('values and their listeners', () => {
     expect([told, config.get('mail')]).toEqual([[null], 'on']);
   });
 
-  it('refuses an age that nobody can promise, and says what is accepted', () => {
+  it('rejects a maxAgeMs below the minimum', () => {
     const config = fromValues<Configs>(start);
-    expect(() => config.get('mail', { maxAgeMs: 14_999 })).toThrow('maxAgeMs: takes at least 15000');
+    expect(() => config.get('mail', { maxAgeMs: 14_999 })).toThrow('maxAgeMs: expected at least 15000');
     expect(() => config.get('mail', { maxAgeMs: NaN })).toThrow(ConfigError);
     expect(config.get('mail', { maxAgeMs: 15_000 })).toBe('on');
   });
 
-  it('stays readable after it was closed, and tells nobody any more', async () => {
+  it('stays readable after close, but no longer notifies listeners', async () => {
     const config = fromValues<Configs>(start);
     const told: unknown[] = [];
     config.on('mail', () => told.push(1));

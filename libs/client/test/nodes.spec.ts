@@ -3,8 +3,8 @@ import { Nodes } from '../src/nodes';
 
 const urls = ['http://a', 'http://b', 'http://c'].map((url) => new URL(url));
 
-describe('the nodes of a client', () => {
-  it('are in another order for each client, so that all of them have about as many', () => {
+describe('Nodes', () => {
+  it('shuffles the nodes, so that clients are spread evenly', () => {
     const random = seededRandom(1);
     const firsts = Array.from({ length: 3_000 }, () => new Nodes(urls, random).current.host);
     for (const { host } of urls) {
@@ -14,7 +14,7 @@ describe('the nodes of a client', () => {
     }
   });
 
-  it('are used one after the other, and none again before the others', () => {
+  it('cycles through all nodes before repeating one', () => {
     const nodes = new Nodes(urls, () => 0);
     const used = Array.from({ length: 4 }, () => {
       const { host } = nodes.current;

@@ -7,8 +7,8 @@ const packages = readdirSync(join(root, 'libs')).filter((name) =>
   readdirSync(join(root, 'libs', name)).includes('package.json'),
 );
 
-describe.each(packages)('the package of libs/%s', (name) => {
-  it('has the version of the server, and gets the next one with it', () => {
+describe.each(packages)('libs/%s package', (name) => {
+  it("has the server's version, and is bumped together with it", () => {
     const { version } = JSON.parse(read('package.json'));
     const own = JSON.parse(read('libs', name, 'package.json'));
     expect([own.version, own.dependencies]).toEqual([version, undefined]);

@@ -11,24 +11,24 @@ beforeAll(
 );
 afterAll(() => Promise.all([node.close(), proxy.close()]));
 
-/** Runs a service that only reads a value. It follows the changes when it has nothing else to do. */
+/** Runs a service that reads one value and then only watches, and expects it to exit. */
 async function readerOf(url: string, addresses: string, environment: NodeJS.ProcessEnv): Promise<unknown> {
   const env = { ...process.env, ...environment, ADDRESSES: addresses };
   const reader = fork(join(__dirname, 'reader-program.cjs'), [url], { env });
   const [streaming, ended] = [node.nextStream(), once(reader, 'exit')];
   const [told] = (await once(reader, 'message')) as [unknown];
   await streaming;
-  // Nothing but the stream is left that could keep it.
+  // After this, only the watch stream could keep the process alive.
   reader.disconnect();
   expect(await ended).toEqual([0, null]);
   return told;
 }
 
-describe('a process that only reads ends by itself', () => {
+describe('a process that only reads configs exits by itself', () => {
   it.each([
-    ['at one address', '127.0.0.1', {}],
-    ['where localhost is first an address of IPv6', '::1,127.0.0.1', {}],
-    ['where the first addresses refuse', '127.0.0.3,127.0.0.2,127.0.0.1', {}],
+    ['with a single address', '127.0.0.1', {}],
+    ['when localhost resolves to IPv6 first', '::1,127.0.0.1', {}],
+    ['when the first addresses refuse the connection', '127.0.0.3,127.0.0.2,127.0.0.1', {}],
   ])('%s', async (_where, addresses, environment) => {
     expect(await readerOf(`http://localhost:${node.port}`, addresses, environment)).toBe(1);
   });

@@ -5,12 +5,12 @@ import { findProxy } from '../src/proxies';
 import { ClientWorld } from './client-of-test';
 import { ScriptedProxy } from './scripted-proxy';
 
-describe('the proxy of an address', () => {
+describe('findProxy', () => {
   const proxies = { HTTP_PROXY: 'http://plain:3128', HTTPS_PROXY: 'secure:3129' };
   const found = (url: string, environment = {}): string | undefined =>
     findProxy(new URL(url), { ...proxies, ...environment })?.host;
 
-  it('is that of its scheme, in lower case first', () => {
+  it("uses the variable for the URL's scheme, preferring lower case", () => {
     expect(found('http://cg.example.com')).toBe('plain:3128');
     expect(found('https://cg.example.com')).toBe('secure:3129');
     expect(found('http://cg.example.com', { http_proxy: 'http://lower:1' })).toBe('lower:1');
@@ -18,7 +18,7 @@ describe('the proxy of an address', () => {
   });
 
   it.each(['localhost', 'cg.localhost', '127.0.0.1', '127.9.9.9', '[::1]', '[::ffff:127.0.0.1]'])(
-    'is none for this machine: %s',
+    'never proxies the loopback host %s',
     (host) => expect([found(`http://${host}:8080`), found(`https://${host}`)]).toEqual([undefined, undefined]),
   );
 
@@ -40,19 +40,19 @@ describe('the proxy of an address', () => {
     ['[fd12::1]:8080', 'http://[fd12::1]:8080', true],
     ['10.1.0.0/16', 'http://10.1.example.com', false],
     ['.', 'http://cg.example.com', false],
-  ])('NO_PROXY=%s for %s: none is %s', (exceptions, url, isNone) => {
+  ])('NO_PROXY=%s with %s bypasses the proxy: %s', (exceptions, url, isNone) => {
     expect(found(url, { NO_PROXY: exceptions }) === undefined).toBe(isNone);
     expect(found(url, { no_proxy: exceptions, NO_PROXY: 'unused' }) === undefined).toBe(isNone);
   });
 
-  it('names the variable that holds something else', () => {
+  it('names the variable that has an invalid value', () => {
     expect(() => found('https://cg.example.com', { HTTPS_PROXY: 'socks5://proxy:1080' })).toThrow(
-      'HTTPS_PROXY takes the address of an HTTP proxy, such as http://proxy.example.com:3128',
+      'HTTPS_PROXY must be the URL of an HTTP proxy, such as http://proxy.example.com:3128',
     );
   });
 });
 
-describe('behind a proxy', () => {
+describe('a client behind a proxy', () => {
   const authority = anAuthority('servers');
   let world: ClientWorld;
   let proxy: ScriptedProxy;
@@ -60,7 +60,7 @@ describe('behind a proxy', () => {
   beforeEach(async () => {
     world = new ClientWorld();
     proxy = await ScriptedProxy.start();
-    // Every name is this machine, so that nothing leaves it.
+    // Resolve every name to loopback, so that no traffic leaves this machine.
     jest.spyOn(dns, 'lookup').mockImplementation(((_name: string, ...rest: readonly unknown[]) => {
       const found = rest.at(-1) as (error: null, address: unknown, family?: number) => void;
       if ((rest[0] as dns.LookupOptions).all) found(null, [{ address: '127.0.0.1', family: 4 }]);
@@ -75,13 +75,13 @@ describe('behind a proxy', () => {
     await proxy.close();
   });
 
-  it.each(['http', 'https'])('reads, follows changes and reports over %s', async (scheme) => {
+  it.each(['http', 'https'])('reads, watches and reports over %s', async (scheme) => {
     const tls = scheme === 'https' ? { ca: authority.ca } : {};
     const node = await world.node({ app: 1 }, scheme === 'https' ? authority.issue('cg.test') : undefined);
     const config = await world.connect({ urls: `${scheme}://cg.test:${node.port}`, tls });
     await eventually('a stream', () => node.streams.size === 1);
     node.change({ app: 2 });
-    await eventually('the change is there', () => config.get('app') === 2);
+    await eventually('the change arrives', () => config.get('app') === 2);
     await config.close();
     expect(node.requestsTo('/v1/watch/applied')).toHaveLength(1);
     const { port } = node;
@@ -98,7 +98,7 @@ describe('behind a proxy', () => {
     expect(node.seen.filter(({ headers }) => scheme === 'https' && 'proxy-authorization' in headers)).toEqual([]);
   });
 
-  it('goes straight to this machine, unless the option names a proxy', async () => {
+  it('connects to loopback directly, unless the proxy option is set', async () => {
     const node = await world.node({ app: 1 });
     await world.connect();
     await eventually('a stream', () => node.streams.size === 1);
@@ -107,37 +107,38 @@ describe('behind a proxy', () => {
     expect(proxy.asked[0]).toBe(`GET ${node.url}/v1/read`);
   });
 
-  it('goes straight everywhere when the option says so', async () => {
+  it('connects directly if the proxy option is null', async () => {
     const node = await world.node({ app: 1 });
     const config = await world.connect({ urls: `http://cg.test:${node.port}`, proxy: null });
     expect([config.get('app'), proxy.asked]).toEqual([1, []]);
   });
 
   it.each([
-    ['http', 'refusing', 'http://cg.test:9 (through the proxy http://HOST) answered 403'],
+    ['http', 'refusing', 'http://cg.test:9 (through the proxy http://HOST) returned HTTP 403'],
     ['https', 'refusing', 'https://cg.test:9 (through the proxy http://HOST): the proxy refused the connection: 407'],
-    ['http', 'frozen', 'http://cg.test:9 (through the proxy http://HOST) did not answer within'],
-    ['https', 'frozen', 'https://cg.test:9 (through the proxy http://HOST) did not take the connection within'],
-  ] as const)('says so when over %s the proxy is %s', async (scheme, mood, message) => {
+    ['http', 'frozen', 'http://cg.test:9 (through the proxy http://HOST) did not respond within'],
+    ['https', 'frozen', 'https://cg.test:9 (through the proxy http://HOST) did not accept the connection within'],
+  ] as const)('names the proxy in the error over %s when it is %s', async (scheme, mood, message) => {
     proxy.mood = mood;
     const starting = world.connect({ urls: `${scheme}://cg.test:9` });
     const refused = expect(starting).rejects.toThrow(message.replace('HOST', proxy.host));
     let isOver = false;
     void refused.finally(() => (isOver = true)).catch(() => undefined);
-    // While the proxy is about to answer, no time passes.
+    // Do not advance the clock while the proxy is about to respond.
     for (let asked = 0; !isOver; await new Promise((resolve) => setImmediate(resolve)))
       if (mood === 'frozen' || proxy.asked.length === asked) world.clock.advance(100);
       else asked = proxy.asked.length;
     await refused;
   });
 
-  it('warns of a variable that names none, and goes on without', async () => {
+  it('warns about an invalid proxy variable and connects directly', async () => {
     process.env['HTTP_PROXY'] = 'socks5://127.0.0.1:1';
     const node = await world.node({ app: 1 });
     const config = await world.connect({ urls: `http://cg.test:${node.port}` });
     expect(config.get('app')).toBe(1);
     expect(world.warnings).toEqual([
-      `http://cg.test:${node.port} is asked without a proxy: HTTP_PROXY takes the address of an HTTP proxy, such as http://proxy.example.com:3128.`,
+      `Connecting to http://cg.test:${node.port} without a proxy: HTTP_PROXY must be the URL of an HTTP proxy, ` +
+        'such as http://proxy.example.com:3128.',
     ]);
   });
 });

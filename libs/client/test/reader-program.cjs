@@ -1,4 +1,4 @@
-// Reads a value, tells it to its parent, and has nothing more to do. Every name has the addresses of the variable ADDRESSES.
+// Reads a value and sends it to the parent process. Every host name resolves to the addresses in ADDRESSES.
 const dns = require('node:dns');
 
 const addresses = process.env.ADDRESSES.split(',').map((address) => ({
@@ -8,7 +8,7 @@ const addresses = process.env.ADDRESSES.split(',').map((address) => ({
 dns.lookup = (_name, { all }, found) =>
   process.nextTick(() => (all ? found(null, addresses) : found(null, addresses[0].address, addresses[0].family)));
 
-// The parent keeps it until the stream has begun.
+// The IPC channel keeps this process alive until the parent has seen the stream.
 process.on('message', () => undefined);
 
 require('../../../test/sim/register.cjs');

@@ -4,11 +4,11 @@ import type { StreamBlock } from '../src/event-parser';
 import { HeldValue } from '../src/held-value';
 import { parseChanges, parseConfig, parseProject } from '../src/received-config';
 
-/** JSON as somebody else may write it: with space between all parts. */
+/** Serializes with whitespace between all tokens, as another writer might. */
 const spaced = (value: unknown): string => JSON.stringify(value, null, 2);
 
-describe('what a node sends', () => {
-  it('is taken apart without touching the text of a content, whatever it holds', () => {
+describe('response parsing', () => {
+  it('extracts any content unchanged', () => {
     fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.string({ minLength: 1 }), fc.jsonValue())),
@@ -28,7 +28,7 @@ describe('what a node sends', () => {
   });
 
   it.each(['9223372036854775807', '0.69999999999999996', '1.0', '1e400', '-0', '{"b":1,"1":[1E3, 2]}'])(
-    'keeps %s as it was written, after it was read too',
+    'preserves the text %s, even after the value has been read',
     (text) => {
       const received = parseConfig(`{"key":"k","version":1,"content":${text}}`);
       const held = new HeldValue(received.text ?? '', 1);
@@ -37,7 +37,7 @@ describe('what a node sends', () => {
     },
   );
 
-  it('knows a deletion', () => {
+  it('recognizes a deletion', () => {
     expect(parseConfig('{"key":"k","version":2,"deleted":true}')).toEqual({ key: 'k', version: 2, text: null });
   });
 
@@ -47,9 +47,9 @@ describe('what a node sends', () => {
     '{"index":1}',
     '{"index":1,"items":[{"key":"k"}]}',
     '{"index":1,"items":[{"key":"k","version":1,"content":{x}}]}',
-  ])('refuses %j, which is no project', (text) => expect(() => parseProject(text)).toThrow(SyntaxError));
+  ])('rejects %j as a project', (text) => expect(() => parseProject(text)).toThrow(SyntaxError));
 
-  it('is the same however its bytes are cut', () => {
+  it('parses an event stream identically however it is split into chunks', () => {
     const text =
       ': hi\nretry: 1\nid: 7\n\nid: 8\nevent: change\ndata: {"ключ":"é🎈"}\n\nage: 3\r\nid: 9\r\n\r\ndata: a\ndata:b\n\nid: 10\n';
     const expected = [

@@ -5,15 +5,15 @@ import { createServer as createSecureServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 
 export type Mood =
-  /** Answers as a node does. */
+  /** Behaves like a healthy node. */
   | 'well'
-  /** Has lost the others: only local reads. */
+  /** Partitioned from the cluster: serves only local reads. */
   | 'alone'
-  /** 503 to everything. */
+  /** Returns 503 for every request. */
   | 'stopping'
-  /** Takes requests, and says nothing. */
+  /** Accepts requests but never responds. */
   | 'frozen'
-  /** Reads are answered, but a proxy keeps the streams to itself. */
+  /** Serves reads, but streams are buffered as if by a proxy. */
   | 'buffered';
 
 interface Seen {
@@ -24,14 +24,14 @@ interface Seen {
 }
 
 /**
- * Answers on loopback what a test says, at the moment that it says: what real nodes do only once in a while. What they do
- * all day is tested with real ones.
+ * A fake node on loopback that tests control, to simulate rare conditions. Normal behavior is tested against real
+ * nodes.
  */
 export class ScriptedNode {
   mood: Mood = 'well';
-  /** Every other one is refused; null: none is. */
+  /** The only API key that is accepted, or null to accept any. */
   acceptedKey: string | null = null;
-  /** What streams say that they are about; null: an older node, which does not tell. */
+  /** The X-Config-Scope header of streams, or null to act as an older node that omits it. */
   scope: string | null = null;
   index = 10;
   ageMs = 0;
@@ -41,7 +41,7 @@ export class ScriptedNode {
   /** Nodes before 0.4.0 ignore X-Config-Partial. */
   servesPartially = true;
   readonly seen: Seen[] = [];
-  /** Requests without an end, reports left out. */
+  /** The number of open requests, excluding reports. */
   open = 0;
   readonly streams = new Set<ServerResponse>();
   readonly #log: { readonly index: number; readonly frame: string }[] = [];
@@ -70,17 +70,17 @@ export class ScriptedNode {
     return `${this.protocol}://127.0.0.1:${this.port}`;
   }
 
-  /** Requests of a path, in order. */
+  /** Returns the requests to a path, in order. */
   requestsTo(path: string): readonly Seen[] {
     return this.seen.filter((one) => one.path.replace(/\?.*/, '') === path);
   }
 
-  /** Resolves when the next stream has begun. */
+  /** Resolves when the next stream opens. */
   nextStream(): Promise<void> {
     return new Promise((resolve) => (this.#onStream = resolve));
   }
 
-  /** Changes configs together. `undefined` deletes. */
+  /** Changes configs atomically. `undefined` deletes a config. */
   change(values: Readonly<Record<string, unknown>>): void {
     this.index += 1;
     const changes = Object.entries(values).map(([key, value]) => {

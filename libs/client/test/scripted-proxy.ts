@@ -4,9 +4,9 @@ import type { AddressInfo, Socket } from 'node:net';
 import { connect } from 'node:net';
 import type { Duplex } from 'node:stream';
 
-/** An HTTP proxy on loopback, for which every name is this machine. */
+/** An HTTP proxy on loopback that forwards every host name to loopback. */
 export class ScriptedProxy {
-  /** What it was asked for: a method with an address. */
+  /** The method and target of each request. */
   readonly asked: string[] = [];
   readonly credentials = new Set<string | undefined>();
   mood: 'well' | 'refusing' | 'frozen' = 'well';
@@ -54,9 +54,9 @@ export class ScriptedProxy {
     this.#note(asked);
     this.#tunnels.add(socket.on('error', () => undefined));
     if (this.mood === 'frozen') return;
-    if (this.mood === 'refusing') return void socket.end('HTTP/1.1 407 Who are you\r\n\r\n');
+    if (this.mood === 'refusing') return void socket.end('HTTP/1.1 407 Proxy Authentication Required\r\n\r\n');
     const port = Number(asked.url?.split(':').at(-1));
-    const onwards = connect(port, '127.0.0.1', () => socket.write('HTTP/1.1 200 Go on\r\n\r\n'));
+    const onwards = connect(port, '127.0.0.1', () => socket.write('HTTP/1.1 200 Connection Established\r\n\r\n'));
     this.#tunnels.add(onwards.on('error', () => undefined));
     socket.once('close', () => onwards.destroy());
     socket.pipe(onwards).pipe(socket);

@@ -3,10 +3,10 @@ import type { ClientRequest, IncomingMessage } from 'node:http';
 
 const channel = 'http.client.request.start';
 
-/** What this process asks over HTTP, seen from inside: each request lasts until it has failed or its answer has ended. */
+/** Tracks this process's outgoing HTTP requests. A request is open until it fails or its response ends. */
 export class SentRequests {
   count = 0;
-  /** The most at the same time. */
+  /** The peak number of concurrent requests. */
   mostOpen = 0;
   readonly #open = new Set<ClientRequest>();
 

@@ -6,7 +6,7 @@ interface Timer {
   readonly run: () => void;
 }
 
-/** Time that goes on when a test says so. */
+/** A clock that only advances when a test tells it to. */
 export class SimulatedClock implements Clock {
   #now = 1_000;
   readonly #timers = new Set<Timer>();
@@ -30,7 +30,7 @@ export class SimulatedClock implements Clock {
     return () => void this.#timers.delete(timer);
   }
 
-  /** How many timers wait. */
+  /** The number of pending timers. */
   get waiting(): number {
     return this.#timers.size;
   }
@@ -39,7 +39,7 @@ export class SimulatedClock implements Clock {
     return [...this.#timers].some((timer) => timer.ms === ms);
   }
 
-  /** Resolves when somebody waits for exactly so long. */
+  /** Resolves once a timer with exactly this duration is set. */
   async timerOf(ms: number): Promise<void> {
     if (!this.has(ms)) await new Promise<void>((resolve) => (this.#awaited = { ms, resolve }));
   }

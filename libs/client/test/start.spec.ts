@@ -26,7 +26,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 let files = 0;
 const aFile = (): string => join(folder, 'cache', `${(files += 1)}.json`);
 
-/** What a client leaves behind that knew a value at this index. */
+/** Returns the cache file of an earlier client that had this value at this index. */
 async function leftBehind(port: number, index: number, apiKey = 'cfg_test'): Promise<string> {
   const before = new ClientWorld();
   const cacheFile = aFile();
@@ -37,14 +37,14 @@ async function leftBehind(port: number, index: number, apiKey = 'cfg_test'): Pro
   return cacheFile;
 }
 
-/** Lets time pass, a hundred times as fast as it does, until the start has come to something. */
+/** Runs the clock a hundred times faster than real time until the promise settles. */
 async function started<Result>(starting: Promise<Result>): Promise<Result> {
   const passing = setInterval(() => world.clock.advance(100), 1);
   return starting.finally(() => clearInterval(passing));
 }
 
-describe('a start', () => {
-  it('reads the values, and follows the changes from there', async () => {
+describe('startup', () => {
+  it('reads the values, then watches from their index', async () => {
     const node = await world.node({ app: { port: 80 }, other: 1 });
     const config = await world.connect({ keys: ['app', 'other'] });
     expect([config.get('app'), config.status]).toEqual([{ port: 80 }, { source: 'live', index: 10, ageMs: 0 }]);
@@ -56,7 +56,7 @@ describe('a start', () => {
     expect(node.requestsTo('/v1/watch')[0]?.headers).toMatchObject({ 'x-api-key': 'cfg_test', 'x-config-app': 'test' });
   });
 
-  it('goes to another node when one stops, says nothing or is not there', async () => {
+  it('skips nodes that are stopping, unresponsive or down', async () => {
     const [stopping, frozen, gone, good] = [
       await world.node(),
       await world.node(),
@@ -72,7 +72,7 @@ describe('a start', () => {
     expect(good.requestsTo('/v1/read')).toHaveLength(1);
   });
 
-  it('takes the newest of what the nodes and the file have when there is no majority', async () => {
+  it('uses the newest values of any node or the cache file when there is no quorum', async () => {
     const cacheFile = await leftBehind(2, 20);
     const [older, newer] = [await world.node({ app: { port: 1 } }), await world.node({ app: { port: 3 } })];
     [older.mood, newer.mood, newer.index, newer.ageMs] = ['alone', 'alone', 30, 7_000];
@@ -84,7 +84,7 @@ describe('a start', () => {
     expect([fromFile.get('app'), fromFile.status]).toMatchObject([{ port: 2 }, { source: 'cache', index: 20 }]);
   });
 
-  it('is over after waitMs when all nodes are down: the file, then the defaults, then an error that says all', async () => {
+  it('falls back after waitMs to the cache file, then the defaults, and otherwise fails with all reasons', async () => {
     const cacheFile = await leftBehind(2, 20);
     const urls = ['http://127.0.0.1:9'];
     const began = world.clock.now();
@@ -102,14 +102,11 @@ describe('a start', () => {
       /no cached values and no defaults for mail: http:\/\/127\.0\.0\.1:9: connect ECONNREFUSED/,
     );
     expect(world.warnings.map((one) => one.replace(/:.*/, ''))).toEqual(
-      expect.arrayContaining([
-        'Started with the values of the cache file, which may be old',
-        'Started with the defaults',
-      ]),
+      expect.arrayContaining(['Started with cached values, which may be stale', 'Started with the defaults']),
     );
   });
 
-  it('goes on connecting after that, and tells what the first node has that answers', async () => {
+  it('keeps connecting after a fallback, and notifies listeners once a node responds', async () => {
     const node = await world.node({ app: { port: 3 } });
     node.mood = 'stopping';
     const config = await started(world.connect({ defaults: { app: { port: 1 } } }));
@@ -120,23 +117,23 @@ describe('a start', () => {
     expect([config.get('app'), told]).toEqual([{ port: 3 }, [[{ port: 1 }, { port: 3 }, 10]]]);
   });
 
-  it('waits no longer for an API key that never comes', async () => {
+  it('times out if the apiKey function never resolves', async () => {
     const apiKey = (): Promise<string> => new Promise(() => undefined);
     await expect(started(world.connect({ urls: 'http://127.0.0.1:9', apiKey }))).rejects.toThrow(
-      'nobody answered within 60000 ms',
+      'no node responded within 60000 ms',
     );
   });
 
-  it('says at once that the API key is wrong, after it has read it again', async () => {
+  it('reloads a rejected API key once, and fails immediately if it is unchanged', async () => {
     const node = await world.node({ app: 1 });
     node.acceptedKey = 'cfg_new';
-    await expect(world.connect()).rejects.toThrow('answered 401: scripted invalid-api-key');
+    await expect(world.connect()).rejects.toThrow('returned HTTP 401: scripted invalid-api-key');
     const keys = ['cfg_old', 'cfg_new'];
     const config = await world.connect({ apiKey: () => keys.shift() ?? '' });
     expect(config.get('app')).toBe(1);
   });
 
-  it('tells those who begin to listen what changed since the last run', async () => {
+  it('replays changes since the last run to new listeners', async () => {
     const cacheFile = await leftBehind(2, 20);
     const node = await world.node({ app: { port: 3 }, same: 1 });
     node.index = 25;
@@ -145,7 +142,7 @@ describe('a start', () => {
     config.on('app', ({ before, after, index }) => told.push([before, after, index]));
     config.on((changes) => told.push(changes.map(({ key }) => key)));
     config.on('other', () => told.push('other'));
-    await eventually('it was told', () => told.length > 0);
+    await eventually('the listeners are called', () => told.length > 0);
     expect(told).toEqual([
       [{ port: 2 }, { port: 3 }, 25],
       ['app', 'same'],
@@ -153,8 +150,8 @@ describe('a start', () => {
   });
 });
 
-describe('the cache file', () => {
-  it('holds the numbers as they were written, for its owner only, and is replaced whole', async () => {
+describe('cache file', () => {
+  it('preserves number literals, is readable only by its owner, and leaves no temporary file', async () => {
     const cacheFile = aFile();
     const node = await world.node();
     node.configs.set('big', { version: 3, content: '{"id":9223372036854775807}' });
@@ -168,7 +165,7 @@ describe('the cache file', () => {
     expect([again.text('big'), again.version('big')]).toEqual(['{"id":9223372036854775807}', 3]);
   });
 
-  it('is replaced in one step, so whoever reads it meanwhile has it whole', async () => {
+  it('is replaced atomically, and abandoned temporary files are removed', async () => {
     const cacheFile = await leftBehind(2, 20);
     const killedWhileWriting = ['0123456789ab', 'ba9876543210'].map((name) => `${cacheFile}.${name}.new`);
     for (const file of killedWhileWriting) writeFileSync(file, '{"format":1');
@@ -181,16 +178,16 @@ describe('the cache file', () => {
     expect(readFileSync(reader, 'utf8')).toBe(before);
     closeSync(reader);
     expect(readFileSync(cacheFile, 'utf8')).toContain('{"port":3}');
-    // The other one may still be written.
+    // The recent file is kept, because another process may still be writing it.
     expect(killedWhileWriting.map((file) => existsSync(file))).toEqual([false, true]);
   });
 
   it.each<[string, (text: string) => string, RegExp]>([
-    ['half of it', (text) => text.slice(0, text.length - 9), /is damaged, or was not written by this library/],
-    ['an empty one', () => '', /is damaged/],
-    ['another document', () => '{"port": 80}\n', /is damaged/],
-    ['one with a changed value', (text) => text.replace('"port":2', '"port":9'), /is damaged/],
-  ])('passes over %s, with a warning', async (_what, spoil, warning) => {
+    ['a truncated file', (text) => text.slice(0, text.length - 9), /is corrupt or was not written by this library/],
+    ['an empty file', () => '', /is corrupt/],
+    ['an unrelated document', () => '{"port": 80}\n', /is corrupt/],
+    ['a file with a modified value', (text) => text.replace('"port":2', '"port":9'), /is corrupt/],
+  ])('ignores %s with a warning', async (_what, spoil, warning) => {
     const cacheFile = await leftBehind(2, 20);
     writeFileSync(cacheFile, spoil(readFileSync(cacheFile, 'utf8')));
     await world.node({ app: { port: 1 } });
@@ -200,7 +197,7 @@ describe('the cache file', () => {
     expect(world.warnings[0]).toContain(cacheFile);
   });
 
-  it('passes over one of another project, and one that lacks a config', async () => {
+  it('ignores a file from another project, or one that lacks a config', async () => {
     const foreign = await leftBehind(2, 20, 'cfg_other');
     const cacheFile = aFile();
     const node = await world.node({ app: 1 });
@@ -211,21 +208,23 @@ describe('the cache file', () => {
     expect((await started(world.connect({ cacheFile, defaults }))).status.source).toBe('defaults');
     expect((await started(world.connect({ cacheFile, defaults, keys: ['app'] }))).status.source).toBe('cache');
     expect(
-      world.warnings.filter((one) => one.includes('passed over')).map((one) => one.replace(/.*over: /, '')),
+      world.warnings
+        .filter((one) => one.startsWith('Ignoring the cache file'))
+        .map((one) => one.replace(/.*\.json: /, '')),
     ).toEqual([
-      'it was written with another API key, which is not known to be of the same project',
-      'it was written without the whole project',
+      'it was written with another API key, which may belong to a different project',
+      'it does not include the whole project',
     ]);
   });
 
-  it('serves a start with a new API key of the same project while no node answers', async () => {
+  it('is used with a rotated API key of the same project while no node responds', async () => {
     const [cacheFile, node] = [aFile(), await world.node({ app: 1 })];
-    // The old key is of a time when keys did not show their project.
+    // The old key predates keys that encode their project.
     node.scope = 'aaaaaaaaaaaa';
     const before = await world.connect({ cacheFile, apiKey: 'cfg_old' });
     await eventually('a stream', () => node.streams.size === 1);
     node.change({ app: 2 });
-    await eventually('it has heard the stream', () => before.get('app') === 2);
+    await eventually('the change arrives', () => before.get('app') === 2);
     await before.close();
     node.mood = 'stopping';
     const startWith = async (apiKey: string): Promise<string> =>
@@ -236,7 +235,7 @@ describe('the cache file', () => {
     expect(await startWith('cfg_other')).toBe('defaults');
   });
 
-  it('is read as older releases have written it', async () => {
+  it('accepts the format of older releases', async () => {
     const cacheFile = await leftBehind(2, 20);
     const [head = '', body] = readFileSync(cacheFile, 'utf8').split('\n');
     const { project, ...older } = JSON.parse(head) as { project: string };
@@ -246,12 +245,12 @@ describe('the cache file', () => {
     expect([config.get('app'), config.status.source]).toEqual([{ port: 2 }, 'cache']);
   });
 
-  it('keeps no values of one project for the key of another', async () => {
+  it("never stores one project's values under another project's key", async () => {
     const [cacheFile, node] = [aFile(), await world.node({ app: 'staging' })];
     const [old, next] = ['cfg_aaaaaaaaaaaa_old', 'cfg_bbbbbbbbbbbb_new'];
     let isReplaced = false;
     const apiKey = (): string => {
-      // No node says anything about the other project.
+      // Stop the node, so that it never reports the other project's values.
       if (isReplaced) node.mood = 'stopping';
       return isReplaced ? next : old;
     };
@@ -266,20 +265,20 @@ describe('the cache file', () => {
     expect(again.get('app')).toBe('default');
   });
 
-  it('is written again when a node has accepted a new API key, although no config changes', async () => {
+  it('is rewritten once a node accepts a new API key, even if no config changes', async () => {
     const cacheFile = aFile();
     const node = await world.node({ app: 1 });
     let apiKey = 'cfg_old';
     await world.connect({ cacheFile, apiKey: () => apiKey });
     const isOf = (key: string): boolean =>
       existsSync(cacheFile) && readFileSync(cacheFile, 'utf8').includes(createHash('sha256').update(key).digest('hex'));
-    await started(eventually('it is of the old key', () => isOf('cfg_old')));
+    await started(eventually("the file has the old key's hash", () => isOf('cfg_old')));
     apiKey = node.acceptedKey = 'cfg_new';
     node.endStreams();
-    await started(eventually('it is of the new key', () => isOf('cfg_new')));
+    await started(eventually("the file has the new key's hash", () => isOf('cfg_new')));
   });
 
-  it('tells that it cannot be written, and goes on', async () => {
+  it('only causes a warning if it cannot be written', async () => {
     await world.node({ app: 1 });
     const cacheFile = join(aFile(), 'below-a-file.json');
     mkdirSync(dirname(dirname(cacheFile)), { recursive: true });
@@ -287,8 +286,8 @@ describe('the cache file', () => {
     const config = await world.connect({ cacheFile });
     await config.close();
     expect(world.warnings).toEqual([
-      expect.stringMatching(/passed over: .*ENOTDIR/),
-      expect.stringMatching(/below-a-file\.json cannot be written: /),
+      expect.stringMatching(/^Ignoring the cache file .*ENOTDIR/),
+      expect.stringMatching(/^Cannot write the cache file .*below-a-file\.json: /),
     ]);
   });
 });

@@ -10,7 +10,7 @@ let world: ClientWorld;
 beforeEach(() => void (world = new ClientWorld()));
 afterEach(() => world.end());
 
-/** Lets simulated time pass only while no request is in flight, so that none times out on a busy machine. */
+/** Advances the clock only while no request is in flight, so that none times out on a busy machine. */
 const advanceUntil = (what: string, isDone: () => boolean): Promise<true> =>
   eventually(what, () => {
     if (!isDone() && world.sent.open === 0) world.clock.advance(500);
@@ -30,7 +30,7 @@ async function aFollowedNode(): Promise<{ node: ScriptedNode; config: LiveConfig
 }
 
 describe('a config that no node can decrypt', () => {
-  it('keeps its last value and is reported, while the other configs stay current', async () => {
+  it('keeps its last value and is reported, while the other configs stay up to date', async () => {
     const { node, config } = await aFollowedNode();
     const changed: string[] = [];
     config.on((changes) => changed.push(...changes.map(({ key }) => key)));
@@ -39,7 +39,7 @@ describe('a config that no node can decrypt', () => {
     node.change({ db: 'new', flags: 2 });
     await advanceUntil('the other config changes', () => config.get('flags') === 2);
     expect([config.get('db'), changed]).toEqual(['old', ['flags']]);
-    // The index stays, so that nobody takes the change for applied.
+    // The index does not advance, so the change does not count as applied.
     expect(config.status).toMatchObject({ unavailable: ['db'], index: 10 });
     expect(world.warnings).toEqual([expect.stringMatching(/cannot serve db.*scripted secrets-key-missing/)]);
 
@@ -49,7 +49,7 @@ describe('a config that no node can decrypt', () => {
     expect(changed).toEqual(['flags', 'db']);
   });
 
-  it('is reported with all others by a node of an older release', async () => {
+  it('makes all configs unavailable on a node of an older release', async () => {
     const { node, config } = await aFollowedNode();
     node.servesPartially = false;
     loseKey(node);
@@ -58,17 +58,17 @@ describe('a config that no node can decrypt', () => {
   });
 });
 
-it('follows another node without a warning when only one cannot decrypt', async () => {
+it('fails over without a warning if only one node cannot decrypt', async () => {
   const [broken, healthy] = [await world.node({ db: 'old' }), await world.node({ db: 'old' })];
   const config = await world.connect();
   await eventually('a stream', () => broken.streams.size === 1);
   broken.undecryptable.add('db');
   broken.endStreams();
-  await advanceUntil('a stream of the other node', () => healthy.streams.size === 1);
+  await advanceUntil('a stream to the other node', () => healthy.streams.size === 1);
   expect([world.warnings, config.status.unavailable]).toEqual([[], undefined]);
 });
 
-describe('a start while a config cannot be decrypted', () => {
+describe('startup while a config cannot be decrypted', () => {
   async function start(options: Partial<ConnectOptions>): Promise<LiveConfigs> {
     loseKey(await world.node({ db: 'old', flags: 1 }));
     let isSettled = false;
@@ -77,7 +77,7 @@ describe('a start while a config cannot be decrypted', () => {
     return config;
   }
 
-  it('serves the other named configs, and neither reports nor caches that one as missing', async () => {
+  it('serves the other requested configs, and does not report or cache that one as missing', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'client-'));
     const cacheFile = join(folder, 'cache.json');
     const config = await start({ keys: ['db', 'flags'], cacheFile });
@@ -89,7 +89,7 @@ describe('a start while a config cannot be decrypted', () => {
     rmSync(folder, { recursive: true });
   });
 
-  it('fails for a whole project, whose list of configs would be incomplete', async () => {
+  it('fails when watching the whole project, because the list of configs would be incomplete', async () => {
     await expect(start({})).rejects.toMatchObject({ code: 'no-values' });
   });
 });

@@ -2,17 +2,17 @@ import { LiveConfigs } from '@config-guardian/client';
 import type { Status } from '@config-guardian/client';
 import { Inject, Injectable } from '@nestjs/common';
 
-/** The result type of `@nestjs/terminus`. */
+/** A health indicator result in the format of `@nestjs/terminus`. */
 export type ConfigsHealth<Name extends string> = Record<Name, Status & { readonly status: 'up' | 'down' }>;
 
-/** Whether the configs are current. */
+/** A health indicator that reports whether the configs are up to date. */
 @Injectable()
 export class ConfigGuardianHealth {
   constructor(@Inject(LiveConfigs) private readonly configs: LiveConfigs) {}
 
   /**
-   * Reports "down" if the values may be older than this, or a config cannot be served. Use it to notice a lost connection and not to stop the service,
-   * which can continue with its values.
+   * Reports "down" if the values may be older than `maxAgeMs` or a config cannot be served. Use it to detect a lost
+   * connection, not to restart the service, which can keep running with its current values.
    */
   check<Name extends string = 'configs'>(
     name: Name = 'configs' as Name,

@@ -12,15 +12,15 @@ export interface AsyncConnectOptions extends Pick<ModuleMetadata, 'imports'> {
 
 const logger = new Logger('ConfigGuardian');
 
-/** Connects before the application starts, and closes after its last request. */
+/** Connects before the application starts, and disconnects after its last request. */
 @Module({})
 export class ConfigGuardianModule {
-  /** Provides `LiveConfigs` and `ConfigGuardianHealth` everywhere. Warnings go to Nest's logger. */
+  /** Provides `LiveConfigs` and `ConfigGuardianHealth` globally. Warnings go to Nest's logger. */
   static forRoot(options: ConnectOptions): DynamicModule {
     return ConfigGuardianModule.forRootAsync({ useFactory: () => options });
   }
 
-  /** The same with options that need other providers. */
+  /** Like `forRoot`, for options that depend on other providers. */
   static forRootAsync({ imports = [], inject = [], useFactory }: AsyncConnectOptions): DynamicModule {
     const configs: FactoryProvider<Promise<LiveConfigs>> = {
       provide: LiveConfigs,
@@ -39,7 +39,7 @@ export class ConfigGuardianModule {
     };
   }
 
-  /** Provides a `ConfigHandle` for each key, for `@InjectConfig(key)`. */
+  /** Provides a `ConfigHandle` for each key, to be injected with `@InjectConfig(key)`. */
   static forFeature(keys: readonly string[]): DynamicModule {
     const providers = keys.map((key): FactoryProvider<ConfigHandle> => ({
       provide: configToken(key),

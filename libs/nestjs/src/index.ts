@@ -1,4 +1,4 @@
-/** Live configs in a NestJS application. */
+/** Live configs for NestJS applications. */
 export { ConfigGuardianModule } from './config-guardian.module';
 export type { AsyncConnectOptions } from './config-guardian.module';
 export { ConfigGuardianHealth } from './config-guardian.health';

@@ -54,8 +54,8 @@ afterEach(async () => {
   await node.close();
 });
 
-describe('a NestJS application', () => {
-  it('is injected with handles that follow the config', async () => {
+describe('ConfigGuardianModule', () => {
+  it('injects handles that stay up to date', async () => {
     const { config } = app.get(Checkout);
     expect(config.value).toEqual({ port: 80 });
     const changed = new Promise((resolve) => config.onChange(({ after }) => resolve(after)));
@@ -64,7 +64,7 @@ describe('a NestJS application', () => {
     expect([await changed, config.value]).toEqual([{ port: 81 }, { port: 81 }]);
   });
 
-  it('tells its health in the form of Terminus', async () => {
+  it('reports its health in the Terminus format', async () => {
     const { body } = await request(app.getHttpServer()).get('/health').expect(200);
     expect(body).toMatchObject({ status: 'ok', info: { configs: { status: 'up', source: 'live' } } });
     jest.spyOn(LiveConfigs.prototype, 'status', 'get').mockReturnValue({ source: 'cache', index: 1, ageMs: 60_001 });
@@ -73,7 +73,7 @@ describe('a NestJS application', () => {
     jest.restoreAllMocks();
   });
 
-  it('closes the connection when it shuts down, and says goodbye', async () => {
+  it('closes the connection and deregisters the instance on shutdown', async () => {
     if (node.streams.size === 0) await node.nextStream();
     await app.close();
     expect(JSON.parse(node.requestsTo('/v1/watch/applied').at(-1)?.body ?? '{}')).toMatchObject({
@@ -83,7 +83,7 @@ describe('a NestJS application', () => {
   });
 });
 
-it('a test replaces a config without any node', async () => {
+it('lets a test override a config without a node', async () => {
   const handle = new ConfigHandle(fromValues({ checkout: { port: 1 } }), 'checkout');
   const module = await Test.createTestingModule({
     providers: [Checkout, { provide: configToken('checkout'), useValue: handle }],

@@ -2,10 +2,10 @@ import { isDeepStrictEqual } from 'node:util';
 import type { ConfigChange } from '@config-guardian/client';
 import { isContainer, tokenOf, valueAt } from './flag-place';
 
-/** Lists all flags whose value has changed: the config, and all places in it that differ, in both forms of their names. */
+/** Lists every flag whose value has changed: the config itself and each differing path, in both naming forms. */
 export function findChangedFlags({ key, before, after }: ConfigChange): readonly string[] {
   const changed = [{ pointer: '', before, after }];
-  // The loop also visits the places that it adds.
+  // The loop also visits the entries that it adds.
   for (const one of changed) {
     const members = new Set([one.before, one.after].filter(isContainer).flatMap(Object.keys));
     for (const member of members) {

@@ -13,11 +13,12 @@ import type { FlagType } from './evaluation';
 import { evaluate, isStale } from './evaluation';
 
 const staleCheckIntervalMs = 1_000;
-/** The pause between attempts to start, each of which takes up to `waitMs`. */
+/** The delay between connection attempts, each of which takes up to `waitMs`. */
 const pauseMs = 1_000;
 
 /**
- * Provides configs, and places in them, as flags. They are the same for everybody, so the evaluation context is ignored.
+ * Exposes configs, and paths inside them, as feature flags. Values are the same for every user, so the evaluation
+ * context is ignored.
  */
 export class ConfigGuardianProvider implements Provider {
   readonly metadata: ProviderMetadata = { name: 'config-guardian' };
@@ -27,14 +28,14 @@ export class ConfigGuardianProvider implements Provider {
   #configs: LiveConfigs | undefined;
   #end = new AbortController();
 
-  /** Takes the options of `connect`, or configs that are connected already; those stay open when the provider is closed. */
+  /** Accepts the options of `connect`, or already connected configs, which stay open when the provider is closed. */
   constructor(source: ConnectOptions | LiveConfigs) {
     this.#source = source;
   }
 
   /**
-   * Rejects if there are no values at all: neither from a node, nor cached, nor defaults. The provider then goes on trying,
-   * and is ready when a node answers; only wrong options are fatal.
+   * Rejects if no values are available from a node, the cache or the defaults. The provider then keeps retrying and
+   * becomes ready once a node responds. Only invalid options are fatal.
    */
   async initialize(): Promise<void> {
     const { signal } = (this.#end = new AbortController());
@@ -74,7 +75,7 @@ export class ConfigGuardianProvider implements Provider {
 
   #resolve<Value>(flag: string, type: FlagType): ResolutionDetails<Value> {
     if (!this.#configs)
-      throw new ProviderNotReadyError('No node has told the configs yet, or the provider was closed.');
+      throw new ProviderNotReadyError('The configs have not been loaded yet, or the provider is closed.');
     return evaluate(this.#configs, flag, type);
   }
 
@@ -86,14 +87,14 @@ export class ConfigGuardianProvider implements Provider {
 
   async #keepTrying(options: ConnectOptions, signal: AbortSignal): Promise<void> {
     while (!this.#configs && !signal.aborted) {
-      // Errors are expected: the pause may be cancelled, and the nodes may still be unreachable.
+      // Errors are expected: the delay may be aborted, and the nodes may still be unreachable.
       await pause(pauseMs, undefined, { signal, ref: false }).catch(() => undefined);
       if (!signal.aborted) await this.#connect(options, signal).catch(() => undefined);
     }
     if (!signal.aborted) this.events.emit(ProviderEvents.Ready);
   }
 
-  /** Tells the SDK of changes, and of values that become stale or current again. */
+  /** Emits OpenFeature events when values change, become stale or are up to date again. */
   #follow(configs: LiveConfigs, signal: AbortSignal): void {
     this.#configs = configs;
     const stopListening = configs.on((changes) =>
@@ -112,10 +113,10 @@ export class ConfigGuardianProvider implements Provider {
   }
 }
 
-/** Rejects when the provider is closed before it has started. */
+/** Rejects if the provider is closed during initialization. */
 const untilClosed = (signal: AbortSignal): Promise<never> =>
   new Promise((_resolve, reject) => {
-    const refuse = (): void => reject(new ProviderNotReadyError('The provider was closed while it started.'));
+    const refuse = (): void => reject(new ProviderNotReadyError('The provider was closed during initialization.'));
     signal.addEventListener('abort', refuse);
   });
 

@@ -5,22 +5,24 @@ import { flagPlaces, valueAt } from './flag-place';
 
 export type FlagType = 'boolean' | 'string' | 'number' | 'object';
 
-/** Nodes confirm the values every ten seconds, and switching to another node takes a while. */
+/** Nodes confirm the values every ten seconds, and failing over to another node takes additional time. */
 const staleAfterMs = 30_000;
 
-/** Whether the values are older than they can be with a working connection. */
+/** Whether the values are older than a working connection would allow. */
 export const isStale = ({ status }: LiveConfigs): boolean => status.ageMs > staleAfterMs;
 
-/** The current value of a flag. Throws the error that the specification defines if it has no value of this type. */
+/** Returns a flag's current value. Throws the matching OpenFeature error if it has no value of this type. */
 export function evaluate<Value>(configs: LiveConfigs, flag: string, type: FlagType): ResolutionDetails<Value> {
   const places = flagPlaces(flag);
   if (places.length === 0)
-    throw new ParseError(`A flag is a config, such as checkout, or a place in it, such as checkout/port, not ${flag}.`);
+    throw new ParseError(
+      `Invalid flag ${flag}. Use a config key, such as checkout, or a path inside a config, such as checkout/port.`,
+    );
   const place = places.find(({ key }) => configs.has(key) || configs.status.unavailable?.includes(key));
   const value = place && valueAt(configs.get(place.key), place.members);
-  if (!place || value === undefined) throw new FlagNotFoundError(`There is no ${flag}.`);
+  if (!place || value === undefined) throw new FlagNotFoundError(`Flag ${flag} was not found.`);
   const found = value === null ? 'null' : typeof value;
-  if (found !== type) throw new TypeMismatchError(`${flag} is of the type ${found}, not ${type}.`);
+  if (found !== type) throw new TypeMismatchError(`${flag} has type ${found}, not ${type}.`);
   const version = configs.version(place.key);
   return {
     value: value as Value,

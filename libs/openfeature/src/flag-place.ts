@@ -1,13 +1,16 @@
-/** The meaning of a flag: a config, and a place in it as a JSON pointer (RFC 6901); without one, the whole config. */
+/** A parsed flag name: a config key and a JSON Pointer (RFC 6901) into it. An empty pointer means the whole config. */
 export interface FlagPlace {
   readonly key: string;
   readonly members: readonly string[];
 }
 
-/** `checkout` or `checkout#/port`, then `checkout/port`, which providers for other languages send to an agent. */
+/**
+ * `checkout` or `checkout#/port`, followed by `checkout/port`, the form that providers for other languages send to the
+ * agent.
+ */
 const forms = [/^([^#]+)(?:#((?:\/(?:[^~/]|~[01])*)*))?$/s, /^([^#/]+)((?:\/(?:[^~/]|~[01])*)+)$/s];
 
-/** What the name may mean, the likeliest first. None for an invalid one. */
+/** Returns the possible readings of a flag name, most likely first. Empty if the name is invalid. */
 export const flagPlaces = (flag: string): readonly FlagPlace[] =>
   forms.flatMap((form) => {
     const [, key, pointer = ''] = form.exec(flag) ?? [];
@@ -16,20 +19,20 @@ export const flagPlaces = (flag: string): readonly FlagPlace[] =>
     return [{ key, members: members.map((member) => member.replaceAll('~1', '/').replaceAll('~0', '~')) }];
   });
 
-/** The name of a member as a part of a JSON pointer. */
+/** Escapes a field name for use in a JSON Pointer. */
 export const tokenOf = (member: string): string => member.replaceAll('~', '~0').replaceAll('/', '~1');
 
-/** Undefined if there is nothing at this place. */
+/** Returns undefined if there is no value at this path. */
 export function valueAt(content: unknown, members: readonly string[]): unknown {
   let value = content;
   for (const member of members) {
-    // The length of an array is an own property, but no member in JSON.
+    // An array's `length` is an own property, but not part of the JSON value.
     if (!isContainer(value) || !Object.prototype.propertyIsEnumerable.call(value, member)) return undefined;
     value = value[member];
   }
   return value;
 }
 
-/** Whether this is an object or a list. */
+/** Whether the value is an object or an array. */
 export const isContainer = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null;

@@ -1,2 +1,2 @@
-/** Config Guardian as a provider for the OpenFeature server SDK. */
+/** A Config Guardian provider for the OpenFeature server SDK. */
 export { ConfigGuardianProvider } from './config-guardian.provider';

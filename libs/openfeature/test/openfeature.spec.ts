@@ -22,8 +22,8 @@ afterEach(async () => {
   OpenFeature.clearHandlers();
 });
 
-describe('the OpenFeature provider, in the published SDK', () => {
-  it('resolves configs and places in them, with their version and the index', async () => {
+describe('ConfigGuardianProvider with the OpenFeature SDK', () => {
+  it('resolves configs and paths, with their version and index', async () => {
     const client = await aClient(fromValues(values));
     const common = { reason: 'STATIC', variant: '1', flagMetadata: { index: 1 } };
     expect(client.metadata.providerMetadata.name).toBe('config-guardian');
@@ -39,12 +39,12 @@ describe('the OpenFeature provider, in the published SDK', () => {
     expect([errorCode, errorMessage]).toEqual([undefined, undefined]);
   });
 
-  it('reads a config of a test whose key has a slash', async () => {
+  it('resolves a test config whose key contains a slash', async () => {
     const client = await aClient(fromValues({ 'a/b': 1, a: { b: 2 } }));
     expect(await client.getNumberValue('a/b', 0)).toBe(1);
   });
 
-  it('gives everybody the same, whatever the evaluation context says', async () => {
+  it('ignores the evaluation context', async () => {
     const client = await aClient(fromValues(values));
     for (const targetingKey of ['ada', 'grace'])
       expect(await client.getNumberDetails('limit', 0, { targetingKey })).toMatchObject({
@@ -65,20 +65,20 @@ describe('the OpenFeature provider, in the published SDK', () => {
     ['banner#/a~2', 'PARSE_ERROR'],
     ['#/text', 'PARSE_ERROR'],
     ['banner#/isShown', 'TYPE_MISMATCH'],
-  ])('gives the default of the caller for %s: %s', async (flag, errorCode) => {
+  ])("returns the caller's default for %s with %s", async (flag, errorCode) => {
     const client = await aClient(fromValues(values));
     const details = await client.getStringDetails(flag, 'own');
     expect(details).toMatchObject({ value: 'own', reason: 'ERROR', errorCode });
     expect(details.errorMessage).toContain(flag);
   });
 
-  it('takes null for no object: who asked for one reads its members', async () => {
+  it('does not return null as an object, because callers would read its fields', async () => {
     const client = await aClient(fromValues(values));
     const details = await client.getObjectDetails('banner#/nothing', { own: true });
     expect(details).toMatchObject({ value: { own: true }, errorCode: 'TYPE_MISMATCH' });
   });
 
-  it('names the flags that changed, and no others', async () => {
+  it('lists exactly the flags that changed', async () => {
     const configs = fromValues<Record<string, unknown>>(values);
     const client = await aClient(configs);
     const told = nextEvent(client, ProviderEvents.ConfigurationChanged);
@@ -90,7 +90,7 @@ describe('the OpenFeature provider, in the published SDK', () => {
     expect(await told).toMatchObject({ flagsChanged });
   });
 
-  it('says when values are stale and when they are current again, and gives them all the time', async () => {
+  it('emits STALE and READY, and keeps serving values in between', async () => {
     const configs = fromValues(values);
     const client = await aClient(configs);
     const becameStale = nextEvent(client, ProviderEvents.Stale);
@@ -100,7 +100,7 @@ describe('the OpenFeature provider, in the published SDK', () => {
     expect(await client.getNumberDetails('limit', 0)).toMatchObject({ value: 10, reason: 'STALE', variant: '1' });
     const told: string[] = [];
     const isCurrent = new Promise<void>((resolve) => {
-      // A handler for what is the case already is called at once.
+      // The SDK calls a handler immediately if the provider is already in that state.
       client.addHandler(ProviderEvents.Ready, () => {
         told.push(client.providerStatus);
         resolve();
@@ -112,7 +112,7 @@ describe('the OpenFeature provider, in the published SDK', () => {
     expect(await client.getNumberDetails('limit', 0)).toMatchObject({ value: 10, reason: 'STATIC' });
   });
 
-  it('closes no configs that it was given', async () => {
+  it('does not close configs that were passed in', async () => {
     const configs = fromValues(values);
     const client = await aClient(configs);
     await OpenFeature.close();
@@ -121,7 +121,7 @@ describe('the OpenFeature provider, in the published SDK', () => {
   });
 });
 
-describe('the OpenFeature provider, with a connection of its own', () => {
+describe('ConfigGuardianProvider with its own connection', () => {
   let node: ScriptedNode;
   const options = (more: object = {}) => ({
     ...{ urls: node.url, apiKey: 'cfg_test', app: 'flags', waitMs: 60_000, warn: () => undefined },
@@ -132,7 +132,7 @@ describe('the OpenFeature provider, with a connection of its own', () => {
 
   const goodbyes = () => node.requestsTo('/v1/watch/applied').filter(({ body }) => body.includes('"leaving":true'));
 
-  it('closes it, says goodbye, and can begin again', async () => {
+  it('deregisters on close, and can be initialized again', async () => {
     const provider = new ConfigGuardianProvider(options());
     for (const round of [1, 2]) {
       await OpenFeature.setProviderAndWait('own', provider);
@@ -143,23 +143,23 @@ describe('the OpenFeature provider, with a connection of its own', () => {
     }
   });
 
-  it('ends its start when it is closed meanwhile, and closes what that still comes to', async () => {
+  it('aborts initialization on close, and closes a connection that succeeds later', async () => {
     node.mood = 'stopping';
     const provider = new ConfigGuardianProvider(options());
     const starting = OpenFeature.setProviderAndWait('own', provider);
     await Promise.all([
-      expect(starting).rejects.toThrow('The provider was closed while it started.'),
+      expect(starting).rejects.toThrow('The provider was closed during initialization.'),
       provider.onClose(),
     ]);
     node.mood = 'well';
-    await eventually('it has said goodbye', () => goodbyes().length === 1);
+    await eventually('the client deregisters', () => goodbyes().length === 1);
     expect(await OpenFeature.getClient('own').getNumberDetails('limit', 7)).toMatchObject({
       value: 7,
       reason: 'ERROR',
     });
   });
 
-  it('has the SDK tell once that it is ready, or why it is not', async () => {
+  it('emits exactly one READY or ERROR event', async () => {
     const told: (string | undefined)[][] = [];
     for (const event of [ProviderEvents.Ready, ProviderEvents.Error] as const)
       OpenFeature.addHandler(event, (details) => {
@@ -168,14 +168,14 @@ describe('the OpenFeature provider, with a connection of its own', () => {
     await OpenFeature.setProviderAndWait('own', new ConfigGuardianProvider(options()));
     node.mood = 'stopping';
     const failing = new ConfigGuardianProvider(options({ waitMs: 50 }));
-    await expect(OpenFeature.setProviderAndWait('failing', failing)).rejects.toThrow('No node told');
+    await expect(OpenFeature.setProviderAndWait('failing', failing)).rejects.toThrow('Could not load the configs');
     expect(told).toEqual([
       [ProviderEvents.Ready, undefined],
-      [ProviderEvents.Error, 'No node told the configs'],
+      [ProviderEvents.Error, 'Could not load the configs from any node'],
     ]);
   });
 
-  it('is ready with defaults when no node answers, and says that they are', async () => {
+  it('is ready with the DEFAULT reason if only defaults are available', async () => {
     node.mood = 'stopping';
     await OpenFeature.setProviderAndWait(
       'own',
@@ -188,10 +188,10 @@ describe('the OpenFeature provider, with a connection of its own', () => {
     expect(details.variant).toBeUndefined();
   });
 
-  it('has an error without any values, goes on trying, and is ready when a node answers', async () => {
+  it('reports an error without any values, keeps retrying, and becomes ready once a node responds', async () => {
     node.mood = 'stopping';
     const provider = new ConfigGuardianProvider(options({ waitMs: 50 }));
-    await expect(OpenFeature.setProviderAndWait('own', provider)).rejects.toThrow('No node told');
+    await expect(OpenFeature.setProviderAndWait('own', provider)).rejects.toThrow('Could not load the configs');
     const client = OpenFeature.getClient('own');
     expect(client.providerStatus).toBe(ProviderStatus.ERROR);
     expect(await client.getNumberDetails('limit', 7)).toMatchObject({ value: 7, errorCode: 'PROVIDER_NOT_READY' });
@@ -201,9 +201,9 @@ describe('the OpenFeature provider, with a connection of its own', () => {
     expect(await client.getNumberDetails('limit', 7)).toMatchObject({ value: 1, reason: 'STATIC' });
   });
 
-  it('gives up only on options that nothing can mend', async () => {
+  it('is fatal only for invalid options', async () => {
     const provider = new ConfigGuardianProvider(options({ app: '' }));
-    await expect(OpenFeature.setProviderAndWait('own', provider)).rejects.toThrow('app: takes a name');
+    await expect(OpenFeature.setProviderAndWait('own', provider)).rejects.toThrow('app: expected a name');
     expect(OpenFeature.getClient('own').providerStatus).toBe(ProviderStatus.FATAL);
   });
 });

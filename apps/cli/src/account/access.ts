@@ -4,7 +4,7 @@ import { sendRequest } from '../api/send-request';
 import { stop } from '../command-line/stopped';
 import type { Login, Logins } from './logins';
 
-/** A token that ends sooner than this is renewed before the request, so that it does not end on its way. */
+/** Refresh a token this long before it expires, so that it does not expire while a request is in flight. */
 const marginMs = 30_000;
 
 export interface TokenPair {
@@ -19,18 +19,19 @@ export const tokensOf = ({ accessToken, refreshToken, expiresIn }: TokenPair) =>
   expiresAt: Date.now() + expiresIn * 1_000,
 });
 
-/** `CG_TOKEN` with `CG_URL`, or the login of a profile. A token is never sent to another server than it is from. */
+/** Uses `CG_TOKEN` with `CG_URL`, or else the profile's session. A token is only sent to the server that issued it. */
 export function accessFrom(variables: NodeJS.ProcessEnv, logins: Logins, profile: string): Access {
   const { CG_URL: url, CG_TOKEN: token } = variables;
   if (url && !/^https?:\/\/[^/]/i.test(url))
-    stop('failed', 'CG_URL is no URL with http:// or https://, such as https://config.example.com.');
+    stop('failed', 'CG_URL must start with http:// or https://, for example https://config.example.com.');
   if (token) {
     if (token.trim().startsWith('cfg_'))
       stop(
         'login-needed',
-        'CG_TOKEN has the API key of a project, with which services read configs. A token for programs begins with cgt_.',
+        'CG_TOKEN contains a project API key, which only services can use to read configs. Use an API token ' +
+          '(cgt_...) instead.',
       );
-    if (!url) stop('failed', 'CG_TOKEN needs CG_URL, the address of the server that it is from.');
+    if (!url) stop('failed', 'CG_TOKEN requires CG_URL. Set it to the URL of the server that issued the token.');
     return new TokenAccess(serverFrom(variables, url), token.trim());
   }
   const held = logins.get(profile);
@@ -39,7 +40,7 @@ export function accessFrom(variables: NodeJS.ProcessEnv, logins: Logins, profile
   if (url && new URL(url).href !== new URL(held.url).href)
     stop(
       'login-needed',
-      `CG_URL is ${url}, and you are logged in at ${held.url}. Log in there too: cg login ${url} --profile NAME`,
+      `CG_URL is ${url}, but you are logged in to ${held.url}. To use both, run: cg login ${url} --profile NAME`,
     );
   return new LoginAccess(held, logins, profile);
 }
@@ -60,7 +61,7 @@ class TokenAccess implements Access {
   }
 
   async renew(): Promise<boolean> {
-    return stop('login-needed', `${this.server.url} does not know the token in CG_TOKEN, or it has expired.`);
+    return stop('login-needed', `${this.server.url} rejected CG_TOKEN: the token is unknown or has expired.`);
   }
 }
 
@@ -83,15 +84,15 @@ class LoginAccess implements Access {
   async renew(): Promise<boolean> {
     const used = this.login.accessToken;
     const renewed = await this.logins.change(this.profile, async (held) => {
-      // Another process has renewed or ended the login in the meantime.
+      // Another process has already refreshed the session or logged out.
       if (!held || held.accessToken !== used) return held;
       const answer = await refresh(held);
       if (answer.status === 200) return { ...held, ...tokensOf(JSON.parse(answer.text) as TokenPair) };
       if (answer.status === 401) return undefined;
-      return stop('failed', `The login could not be renewed: ${held.url} answered ${answer.status}. Try again.`);
+      return stop('failed', `Could not refresh your session: ${held.url} returned HTTP ${answer.status}. Try again.`);
     });
     const more = this.profile === 'default' ? '' : ` --profile ${this.profile}`;
-    if (!renewed) stop('login-needed', `Your login has ended. Log in again: cg login ${this.login.url}${more}`);
+    if (!renewed) stop('login-needed', `Your session has expired. Log in again: cg login ${this.login.url}${more}`);
     this.login = renewed;
     return true;
   }

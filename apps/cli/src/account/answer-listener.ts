@@ -5,10 +5,12 @@ import type { AddressInfo } from 'node:net';
 import { finished } from 'node:stream/promises';
 import { stop } from '../command-line/stopped';
 
-/** Gets the login for an answer, or undefined if it is the answer to another attempt. */
+/**
+ * Exchanges the callback's `answer` parameter for a session. Returns undefined if it belongs to another login attempt.
+ */
 type FindLogin<Login> = (answer: string) => Promise<Login | undefined>;
 
-/** Listens on this machine for the browser that brings an answer back, until `signal` ends it. */
+/** Listens on loopback for the browser's login callback until `signal` is aborted. */
 export async function listenForAnswer<Login>(
   loginFor: FindLogin<Login>,
   signal: AbortSignal,
@@ -17,7 +19,7 @@ export async function listenForAnswer<Login>(
   await once(server.listen(0, '127.0.0.1'), 'listening');
   signal.addEventListener('abort', () => {
     server.close();
-    // Browsers open connections that they may need later, and keep them.
+    // Browsers open speculative connections and keep them alive.
     server.closeAllConnections();
   });
   const login = new Promise<Login>((resolve, reject) => {
@@ -36,18 +38,23 @@ async function receive<Login>(
   const [path, query] = url.split('?');
   const given = new URLSearchParams(method === 'GET' && path === '/' ? query : '');
   if (given.has('refused')) {
-    await show(response, 200, 'Nobody was logged in. Close this tab.');
-    stop('failed', 'The login was refused in the browser.');
+    await show(response, 200, 'Login was denied. You can close this tab.');
+    stop('failed', 'Login was denied in the browser.');
   }
   const answer = given.get('answer');
-  if (answer === null) return void (await show(response, 404, 'Nothing is here.'));
+  if (answer === null) return void (await show(response, 404, 'Not found.'));
   try {
     const login = await loginFor(answer);
-    if (login) await show(response, 200, 'You are logged in. Close this tab.');
-    else await show(response, 403, 'This answers another login, or it came too late. Go back to the terminal.');
+    if (login) await show(response, 200, 'You are logged in. You can close this tab.');
+    else
+      await show(
+        response,
+        403,
+        'This login attempt has expired or belongs to another terminal. Return to your terminal.',
+      );
     return login;
   } catch (error) {
-    await show(response, 502, 'You are not logged in. The terminal says why.');
+    await show(response, 502, 'Login failed. See your terminal for details.');
     throw error;
   }
 }
@@ -68,6 +75,6 @@ async function show(response: ServerResponse, status: number, text: string): Pro
 </style>
 <p>${text}</p>
 `);
-  // The tab may have been closed meanwhile, which changes nothing here.
+  // Ignore errors: the tab may already be closed.
   await finished(response).catch(() => undefined);
 }

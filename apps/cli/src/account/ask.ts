@@ -6,19 +6,19 @@ import { stop } from '../command-line/stopped';
 import { escapeControls } from '../command-line/terminal-text';
 
 interface Question {
-  /** The option that gives the answer where there is no terminal. */
+  /** The flag that supplies the value when there is no terminal. */
   readonly option: string;
-  /** Do not show what is typed. */
+  /** Hides the input. */
   readonly isSecret?: true;
 }
 
-/** Lines that are pasted together arrive within this time. */
+/** Lines that are pasted together arrive within this interval. */
 const pasteMs = 50;
 
-/** Asks on the terminal. */
+/** Prompts for one line on the terminal. */
 export async function ask(question: string, { option, isSecret }: Question): Promise<string> {
   if (process.stdin.isTTY !== true)
-    stop('failed', `There is no terminal to ask on: give the ${question.toLowerCase()} with ${option}.`);
+    stop('failed', `Cannot prompt without a terminal. Pass the ${question.toLowerCase()} with ${option}.`);
   const output = new Writable({
     write(chunk, _encoding, done) {
       if (!isSecret) process.stderr.write(chunk);
@@ -26,7 +26,7 @@ export async function ask(question: string, { option, isSecret }: Question): Pro
     },
   });
   const lines = createInterface({ input: process.stdin, output, terminal: true });
-  // The terminal echoes what is typed until readline has taken over, so the question comes after that.
+  // The terminal echoes input until readline takes over, so print the prompt only after that.
   const prompt = `${escapeControls(question)}: `;
   if (isSecret) process.stderr.write(prompt);
   const given = new AbortController();
@@ -38,7 +38,7 @@ export async function ask(question: string, { option, isSecret }: Question): Pro
   try {
     const answer = await lines.question(isSecret ? '' : prompt, { signal: given.signal });
     if (!isSecret) return answer;
-    // Nobody would see that only the first line of a key was taken.
+    // The input is hidden, so the user would not notice if a pasted multi-line key were cut after its first line.
     await wait(pasteMs);
     if (more.length === 0 && lines.line === '') return answer;
   } catch {
@@ -47,16 +47,19 @@ export async function ask(question: string, { option, isSecret }: Question): Pro
     if (isSecret) process.stderr.write('\n');
     lines.close();
   }
-  return stop('failed', `These were several lines, and one can be typed here. Nothing was changed. Use ${option}.`);
+  return stop(
+    'failed',
+    `This prompt accepts only one line, so nothing was changed. Use ${option} for multi-line input.`,
+  );
 }
 
-/** Whether the caller says yes on the terminal. Without one, nobody does. */
+/** Asks a yes/no question. Returns false if there is no terminal. */
 export async function agrees(question: string): Promise<boolean> {
   if (process.stdin.isTTY !== true) return false;
   return /^y(?:es)?$/i.test((await ask(`${question} (y/n)`, { option: '--yes' })).trim());
 }
 
-/** The first line of standard input. */
+/** Reads the first line of standard input. */
 export async function readLine(): Promise<string> {
   return (await text(process.stdin)).replace(/^\ufeff/, '').split(/\r?\n/)[0] ?? '';
 }

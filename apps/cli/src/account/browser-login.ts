@@ -20,8 +20,8 @@ const pauseMs = 2_000;
 const unknownRoute = 'route-not-found';
 
 /**
- * Logs in as whoever allows it in the console, where they are logged in already. Undefined if the cluster cannot do that yet.
- * Without a browser here, they open the console anywhere and type a code.
+ * Logs in by having the user approve the login in the console. If this machine has no browser, the user opens the
+ * console elsewhere and enters a code. Returns undefined if the cluster does not support browser login yet.
  */
 export async function logInByBrowser(
   { out, target, variables }: Context,
@@ -35,7 +35,7 @@ export async function logInByBrowser(
 
   const typed = async (): Promise<NewLogin> => {
     out.tell([`Open ${attempt.address({})}`, `and enter the code ${attempt.code.replace(/.{5}(?=.)/g, '$&-')}`]);
-    out.tell(`To type your password here instead: cg login ${server.url} --email ADDRESS${target}`);
+    out.tell(`To log in with a password instead, run: cg login ${server.url} --email ADDRESS${target}`);
     for (;;) {
       const login = await attempt.fetchLogin(signal);
       if (login) return login;
@@ -48,17 +48,17 @@ export async function logInByBrowser(
     );
     if (!listener) return typed();
     const address = attempt.address({ code: attempt.code, port: String(listener.port) });
-    out.tell(['Allow this login in your browser. If it shows nothing, open', address]);
+    out.tell(['Approve this login in your browser. If no page opens, visit', address]);
     const otherwise = async (): Promise<NewLogin> => {
       await openBrowser(variables, address);
-      out.tell('No browser could be opened.');
+      out.tell('Could not open a browser.');
       return typed();
     };
     return Promise.race([listener.login, otherwise()]);
   };
   const tooLate = async (): Promise<never> => {
     await wait(patienceMs, undefined, { signal });
-    return stop('failed', 'Nobody has allowed this login within five minutes. Begin again.');
+    return stop('failed', 'The login was not approved within five minutes. Run cg login again.');
   };
 
   try {
@@ -76,9 +76,9 @@ class Attempt {
     ({ secret: this.#secret, code: this.code } = newProgramCode());
   }
 
-  /** Where the console asks whether to allow it. */
+  /** Returns the URL of the console's approval page. */
   address(more: Readonly<Record<string, string>>): string {
-    const machine = hostname().slice(0, 200) || 'a machine without a name';
+    const machine = hostname().slice(0, 200) || 'unnamed machine';
     return `${this.server.url}/console/cg?${new URLSearchParams({ ...more, machine })}`;
   }
 
@@ -92,13 +92,13 @@ class Attempt {
     }
   }
 
-  /** Undefined while nobody has allowed it. Goes on asking while the node is away. */
+  /** Returns undefined until the login is approved. Retries while the node is unavailable. */
   async fetchLogin(signal: AbortSignal, answer?: string): Promise<NewLogin | undefined> {
     for (;;) {
       try {
         return await this.#ask(answer);
       } catch (error) {
-        // While a cluster is upgraded, a balancer may choose a node that does not know the route yet.
+        // During a rolling upgrade, the load balancer may pick a node that does not have this route yet.
         const isPassing = error instanceof Refusal && (error.isTemporary || error.code === unknownRoute);
         if (!isPassing && !(error instanceof Unreachable)) throw error;
         await wait(pauseMs, undefined, { signal });

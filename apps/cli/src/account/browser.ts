@@ -1,17 +1,20 @@
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 
-/** Whether a browser of this machine can show something to whoever types here. */
+/** Whether the user can see a browser that is opened on this machine. */
 export function hasBrowser(variables: NodeJS.ProcessEnv): boolean {
   if (variables['SSH_CONNECTION'] || variables['SSH_TTY']) return false;
   if (process.platform === 'darwin' || process.platform === 'win32') return true;
   return Boolean(variables['DISPLAY'] || variables['WAYLAND_DISPLAY']);
 }
 
-/** Opens an address. The promise settles only if that fails: the program may be the browser itself, and go on for hours. */
+/**
+ * Opens a URL in the browser. The promise resolves only on failure, because the opener may be the browser itself and
+ * run for hours.
+ */
 export function openBrowser(variables: NodeJS.ProcessEnv, address: string): Promise<void> {
   const [program, ...given] = openerOf(variables);
-  // In a process group of its own, or Ctrl-C here would end the browser.
+  // Use a separate process group, so that Ctrl-C does not kill the browser.
   const child = spawn(program, [...given, new URL(address).href], { detached: true, stdio: 'ignore' });
   child.unref();
   return new Promise((resolve) => {
@@ -22,7 +25,7 @@ export function openBrowser(variables: NodeJS.ProcessEnv, address: string): Prom
   });
 }
 
-/** The program of the system that opens addresses. `start` of Windows is left out: the shell would read the address. */
+/** Returns the platform's URL opener. Avoids `start` on Windows, because the shell would interpret the URL. */
 function openerOf(variables: NodeJS.ProcessEnv): readonly [program: string, ...given: string[]] {
   if (process.platform === 'darwin') return ['open'];
   if (process.platform !== 'win32') return ['xdg-open'];

@@ -19,47 +19,55 @@ interface Options {
 }
 
 export const loginCommand = (): Command =>
-  aCommand('login', 'log in; later commands use this login')
-    .argument('[url]', 'of any node, or of the balancer before them (CG_URL)')
-    .option('--email <address>', 'log in with your password in place of the browser')
-    .option('--password-stdin', 'read the password from a pipe')
-    .option('--no-browser', 'show a code to enter in the browser of another machine')
-    .addHelpText(
-      'after',
-      '\nWith --project the login remembers a project. With --profile it gets a name, beside others.',
-    )
+  aCommand('login', 'Log in to a Config Guardian server', [
+    '# Log in with the browser',
+    'cg login https://config.example.com',
+    '# Log in with a password, and set a default project',
+    'cg login https://config.example.com --email ada@example.com --project shop',
+    '# Keep a second session under another profile',
+    'cg login https://config.staging.example.com --profile staging',
+  ])
+    .argument('[url]', 'URL of any node or of the load balancer (CG_URL)')
+    .option('--email <address>', 'Log in with a password instead of the browser')
+    .option('--password-stdin', 'Read the password from standard input')
+    .option('--no-browser', 'Print a code to enter in a browser on another machine')
+    .addHelpText('after', '\nUse --project to set a default project, and --profile to keep several sessions.')
     .action(
       running(async (context, given: string | undefined, options: Options) => {
         const { out, logins, profile, variables, givenProject } = context;
         const url = given ?? (variables['CG_URL'] || logins.get(profile)?.url);
-        if (!url) stop('failed', 'Say where: cg login https://config.example.com');
+        if (!url) stop('failed', 'Specify the server URL: cg login https://config.example.com');
         if (!/^https?:\/\/[^/]/i.test(url) || !URL.canParse(url))
-          stop('failed', `An address begins with http:// or https://. Did you mean ${guessUrl(url)}?`);
-        if (isExposed(url)) out.tell(`Others on the way to ${url} can read your password: use https:// there.`);
+          stop('failed', `The URL must start with http:// or https://. Did you mean ${guessUrl(url)}?`);
+        if (isExposed(url))
+          out.tell(`Warning: ${url} is not encrypted, so your password can be intercepted. Use https:// instead.`);
         const server = withWholePaths(serverFrom(variables, url.replace(/\/+$/, '')));
         await refuseConsole(server);
-        // Browsers log in to the console only over HTTPS and on the machine of the node.
+        // The console only allows sign-in over HTTPS or on localhost.
         const isTyped = options.email !== undefined || options.passwordStdin || isExposed(url) || !process.stdin.isTTY;
         const { email, tokens } =
           (isTyped ? undefined : await logInByBrowser(context, server, options.browser && hasBrowser(variables))) ??
           (await logInByPassword(server, options));
         const project = givenProject ?? logins.get(profile)?.project;
         await logins.change(profile, async () => ({ ...server, email, project, ...tokensOf(tokens) }));
-        out.tell(`Logged in at ${url} as ${email}.`);
+        out.tell(`Logged in to ${url} as ${email}.`);
       }),
     );
 
-/** People copy the address from the browser. Below it the console answers everything with its page. */
+/**
+ * Users often paste the console's URL. The console serves its HTML page for every path, so API calls would fail
+ * confusingly.
+ */
 async function refuseConsole(server: Server): Promise<void> {
   const [, node] = /^(\w+:\/\/[^/]+(?:\/.*)?)\/console(?:\/.*)?$/.exec(server.url) ?? [];
   if (node === undefined) return;
   const answer = await sendRequest(server, { method: 'GET', path: '/ready', patienceMs: 30_000 });
   if (answer.status === 200 && !answer.text.startsWith('{'))
-    stop('failed', `That is the console. The node has the address above it: cg login ${node}`);
+    stop('failed', `That is the console's URL. Use the server's URL instead: cg login ${node}`);
 }
 
 async function logInByPassword(server: Server, options: Options): Promise<NewLogin> {
-  const email = (options.email ?? (await ask('E-mail', { option: '--email' }))).trim();
+  const email = (options.email ?? (await ask('Email', { option: '--email' }))).trim();
   const password = await (options.passwordStdin
     ? readLine()
     : ask('Password', { option: '--password-stdin', isSecret: true }));
@@ -69,7 +77,7 @@ async function logInByPassword(server: Server, options: Options): Promise<NewLog
   return { email, tokens: JSON.parse(answer.text) as TokenPair };
 }
 
-/** The login is used from other folders too, so relative paths would lead nowhere. */
+/** The session is also used from other directories, where relative paths would not resolve. */
 const withWholePaths = ({ url, ...files }: Server): Server => ({
   url,
   ...Object.fromEntries(Object.entries(files).map(([name, path]) => [name, resolve(path)])),
@@ -77,7 +85,7 @@ const withWholePaths = ({ url, ...files }: Server): Server => ({
 
 const isHere = (hostname: string): boolean => /^(?:localhost|127\..*|\[::1\])$/.test(hostname);
 
-/** The URL that was probably meant: https, except for this machine. */
+/** Suggests the intended URL: http for localhost, https otherwise. */
 function guessUrl(given: string): string {
   const rest = given.replace(/^\w*:?\/+/, '');
   const url = URL.canParse(`http://${rest}`) ? new URL(`http://${rest}`) : undefined;

@@ -9,14 +9,14 @@ const held: Login = {
   ...{ accessToken: 'a', refreshToken: 'r', expiresAt: 0 },
 };
 
-it('asks for no new login while the disk cannot take one: the server would end the old one', async () => {
+it('does not refresh a session that it cannot store, because the server would revoke the old one', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'logins-'));
   try {
     const logins = new Logins({ XDG_CONFIG_HOME: folder });
     await logins.change('default', async () => held);
     const file = join(folder, 'config-guardian', 'logins.json');
     const before = readFileSync(file, 'utf8');
-    // No file can be written where a folder has its name.
+    // A directory with the temporary file's name makes the write fail.
     mkdirSync(join(folder, 'config-guardian', `.logins.json.${process.pid}.new`));
     const renew = jest.fn(async () => ({ ...held, refreshToken: 'next' }));
     await expect(logins.change('default', renew)).rejects.toThrow();

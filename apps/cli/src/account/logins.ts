@@ -10,17 +10,17 @@ import { reasonOf } from '../files/system-error';
 
 export interface Login extends Server {
   readonly email: string;
-  /** The project to use when neither `--project` nor `CG_PROJECT` names one. */
+  /** The default project, used when neither `--project` nor `CG_PROJECT` is set. */
   readonly project?: string | undefined;
   readonly accessToken: string;
-  /** Milliseconds since 1970, by the clock of this machine. */
+  /** Unix time in milliseconds, by the local clock. */
   readonly expiresAt: number;
   readonly refreshToken: string;
 }
 
 type Profiles = Readonly<Record<string, Login>>;
 
-/** The logins of this user, in a file that only they can read. */
+/** Stores the user's sessions in a file that only they can read. */
 export class Logins {
   readonly #folder: string;
   readonly #file: string;
@@ -36,8 +36,8 @@ export class Logins {
   }
 
   /**
-   * Replaces a login, or removes it when `next` gives undefined. One process at a time, the others wait: a refresh token
-   * works once, and a second use ends the login.
+   * Replaces a session, or removes it if `next` returns undefined. Holds a lock across processes, because refresh
+   * tokens are single-use and reusing one revokes the session.
    */
   async change(
     profile: string,
@@ -45,7 +45,7 @@ export class Logins {
   ): Promise<Login | undefined> {
     const release = await this.#lock();
     try {
-      // A full disk has to show before the server replaces the refresh token, or the login would be lost.
+      // Detect a full disk before the server rotates the refresh token. Otherwise the session would be lost.
       this.#write(this.#read());
       const login = await next(this.get(profile));
       const { [profile]: _, ...others } = this.#read();
@@ -67,11 +67,12 @@ export class Logins {
         realpath: false,
         stale: 20_000,
         retries: { retries: 200, factor: 1.1, minTimeout: 20, maxTimeout: 300 },
-        // A suspended process may lose the lock; it then finds the login renewed by another one, or has to log in again.
+        // A suspended process may lose the lock. It then either finds the session refreshed by another process or has
+        // to log in again.
         onCompromised: () => undefined,
       });
     } catch (error) {
-      return unstored(`${this.#folder} cannot be written: ${reasonOf(error as Error)}.`);
+      return unstored(`Cannot write to ${this.#folder}: ${reasonOf(error as Error)}.`);
     }
   }
 
@@ -89,13 +90,13 @@ export class Logins {
       text = readFileSync(this.#file, 'utf8');
     } catch (error) {
       if (['ENOENT', 'ENOTDIR'].includes((error as NodeJS.ErrnoException).code ?? '')) return {};
-      return stop('failed', `${this.#file} cannot be read: ${reasonOf(error as Error)}.`);
+      return stop('failed', `Cannot read ${this.#file}: ${reasonOf(error as Error)}.`);
     }
     this.#closeToOthers();
     try {
       return JSON.parse(text) as Profiles;
     } catch {
-      return stop('login-needed', `${this.#file} is damaged. Remove it and log in again: cg login`);
+      return stop('login-needed', `${this.#file} is corrupt. Delete it and log in again: cg login`);
     }
   }
 
@@ -104,10 +105,10 @@ export class Logins {
     try {
       chmodSync(this.#file, 0o600);
     } catch {
-      // On a read-only disk it is as whoever made the disk wanted it.
+      // The file system is read-only, so keep the permissions as they are.
     }
   }
 }
 
 const unstored = (why: string): never =>
-  stop('failed', `The login cannot be stored. ${why} Programs need no such file: they have CG_TOKEN and CG_URL.`);
+  stop('failed', `Could not save your session. ${why} In scripts, set CG_TOKEN and CG_URL instead of logging in.`);

@@ -5,21 +5,27 @@ import { stop, Stopped } from '../command-line/stopped';
 import type { Login } from './logins';
 
 export const logoutCommand = (): Command =>
-  aCommand('logout', 'end the login, here and on the server').action(
+  aCommand('logout', 'Log out and revoke the session on the server', [
+    'cg logout',
+    'cg logout --profile staging',
+  ]).action(
     running(async ({ out, logins, profile }) => {
       try {
         await logins.change(profile, async (held) => {
           if (!held) out.tell('You are not logged in.');
-          else if (await endOnServer(held)) out.tell(`Logged out at ${held.url}.`);
-          else out.tell(`Logged out here. ${held.url} could not be told, so the login ends there by itself.`);
+          else if (await endOnServer(held)) out.tell(`Logged out of ${held.url}.`);
+          else
+            out.tell(
+              `Logged out locally. Could not revoke the session on ${held.url}, so it stays valid until it expires.`,
+            );
           return undefined;
         });
       } catch (error) {
-        // A full or read-only disk keeps the file, but must not keep the login alive.
+        // A full or read-only disk prevents removing the session from the file, but it must still be revoked.
         const held = error instanceof Stopped ? logins.get(profile) : undefined;
         if (!held || !(await endOnServer(held))) throw error;
-        const left = 'Its tokens are of no use any more, but stay in their file, which cannot be written.';
-        stop('failed', `Logged out at ${held.url}. ${left}`);
+        const left = 'The tokens are revoked, but could not be removed because the session file is not writable.';
+        stop('failed', `Logged out of ${held.url}. ${left}`);
       }
     }),
   );

@@ -1,12 +1,14 @@
 import { createHash, randomBytes } from 'node:crypto';
 
-/** The console refuses other codes as mistyped. One wrong digit, or two that are swapped, never give another multiple. */
+/**
+ * A checksum that lets the console detect typos: one wrong digit or two swapped digits never produce another multiple.
+ */
 const codesAreMultiplesOf = 251n;
 
 export interface ProgramCode {
-  /** Only the program that wants to log in has it. */
+  /** Known only to the process that is logging in. */
   readonly secret: string;
-  /** Made from the secret. Whoever allows the login sees it. */
+  /** Derived from the secret, and shown to the user who approves the login. */
   readonly code: string;
 }
 

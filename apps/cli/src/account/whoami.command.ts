@@ -8,11 +8,15 @@ interface Me {
 }
 
 export const whoamiCommand = (): Command =>
-  aCommand('whoami', 'say who is logged in, and where').action(
+  aCommand('whoami', 'Show the current user and server', [
+    'cg whoami',
+    '# Include your roles',
+    'cg whoami -o json',
+  ]).action(
     running(async ({ api, out, variables, logins, profile }) => {
       const me = await api.get<Me>('/v1/auth/me');
       const url = variables['CG_TOKEN'] ? variables['CG_URL'] : logins.get(profile)?.url;
-      const what = me.isAdmin ? ', a system administrator' : '';
-      out.object({ ...me, url, profile }, `${me.email}${what} at ${url}`);
+      const what = me.isAdmin ? '(system administrator)' : '';
+      out.object({ ...me, url, profile }, `${me.email}${what} on ${url}`);
     }),
   );

@@ -2,7 +2,7 @@ import { escapeControls } from '../command-line/terminal-text';
 
 export type LogFormat = 'text' | 'json';
 
-/** One line on stderr for each thing that happened. Callers name configs and versions, and never a value. */
+/** Writes one line per event to stderr. Callers may log keys and versions, but never values. */
 export class AgentLog {
   readonly #standing = new Map<string, readonly string[]>();
 
@@ -11,17 +11,16 @@ export class AgentLog {
     private readonly write: (line: string) => void = (line) => void process.stderr.write(line),
   ) {}
 
-  /** `more` are members for programs, which people do not need. */
+  /** `fields` appear only in the JSON format. */
   info(message: string, more: object = {}): void {
     this.#writeLine('info', message, more);
   }
 
-  /** For what somebody may have to look after. */
   warn(message: string, more: object = {}): void {
     this.#writeLine('warning', message, more);
   }
 
-  /** For conditions that are checked after every change: logs only the messages that are new for this topic. */
+  /** Logs only the messages that are new for this topic. Use it for conditions that are checked after every change. */
   warnOfNew(topic: string, messages: readonly string[]): void {
     for (const message of messages) if (!this.#standing.get(topic)?.includes(message)) this.warn(message);
     this.#standing.set(topic, messages);

@@ -1,9 +1,12 @@
-/** The current configs of all projects that the agent follows. */
+/** The current configs of all projects that the agent watches. */
 export interface AgentValues {
-  /** Undefined if there is none. `text` is JSON with every digit; `version` is null for a default. */
+  /**
+   * Returns undefined if the config does not exist. `text` is JSON with numbers at full precision; `version` is null
+   * for a default.
+   */
   get(key: string): { readonly text: string; readonly version: number | null } | undefined;
   keys(): readonly string[];
-  /** As `LiveConfigs.status`, the worst of all projects. Until all have values: `defaults`, with index 0. */
+  /** The worst `LiveConfigs.status` of all projects. It is `defaults` with index 0 until every project has loaded. */
   readonly status: {
     readonly source: 'live' | 'cache' | 'defaults';
     readonly index: number;

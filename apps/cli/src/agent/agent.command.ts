@@ -7,20 +7,26 @@ import { agentOptions, fileOption } from './settings/agent-options';
 import type { Flags } from './settings/given-options';
 
 const describeStrange = (word: string): string =>
-  `What is "${word}"? A command to start stands behind --, as in: cg agent --safe-env --restart -- ${word} ...`;
-
-const examples = `
-Examples, with CG_URL, CG_AGENT_API_KEY_FILE and CG_AGENT_APP set:
-  cg agent --safe-env --restart -- npm start
-  cg agent --safe-env --write checkout=/etc/shop/checkout.json --signal HUP:shop
-  cg agent --safe-env --once --write-dir /configs`;
+  `Unexpected argument "${word}". Put the command to run after --, for example: cg agent --safe-env --restart -- ${word} ...`;
 
 export function agentCommand(): Command {
-  const command = aCommand('agent', 'keep files and a service current, whatever it is written in')
+  const command = aCommand('agent', 'Run a sidecar that keeps config files and a service up to date', [
+    '# Run a service with its configs as environment variables, and restart it on changes',
+    'cg agent --safe-env --restart -- npm start',
+    '# Keep a file up to date, and signal a process after each change',
+    'cg agent --safe-env --write checkout=/etc/shop/checkout.json --signal HUP:shop',
+    '# Write all configs once, as in an init container',
+    'cg agent --safe-env --once --write-dir /configs',
+    '# Serve configs and feature flags over HTTP',
+    'cg agent --listen 127.0.0.1:8016',
+  ])
     .usage('[options] [-- COMMAND [ARGUMENT...]]')
-    .argument('[words...]', 'behind --, the service to start once there are values')
-    .addHelpText('after', '\nEach option can also be a variable, such as CG_AGENT_WRITE, or a line of --config.')
-    .addHelpText('after', examples)
+    .argument('[words...]', 'Command to start once the configs are loaded (after --)')
+    .addHelpText(
+      'after',
+      '\nEvery option can also be set with an environment variable, such as CG_AGENT_WRITE, or in the --config ' +
+        'file.\nThe examples assume that CG_URL, CG_AGENT_API_KEY_FILE and CG_AGENT_APP are set.',
+    )
     .action(async (words: readonly string[], flags: Flags) => {
       const given = process.argv.slice(2);
       const behind = given.includes('--') ? given.slice(given.indexOf('--') + 1) : [];
@@ -36,10 +42,11 @@ export function agentCommand(): Command {
       const runAgent = settings.once
         ? (await import('./write-once.later.js')).writeOnce
         : (await import('./agent.later.js')).runAgent;
-      // Connections that are still being made keep nobody waiting.
+      // Exit explicitly, so that pending connection attempts do not keep the process alive.
       process.exit(await runAgent(settings));
     });
-  // Options of a command to start, such as those of `sh -c`, would be taken for options of the agent.
+  // Without `--`, the service's options (such as `sh -c`) are reported as unknown agent options. Explain the real
+  // problem.
   command.configureOutput({
     outputError: (text, write) => {
       const [word] = command.args;
@@ -51,5 +58,5 @@ export function agentCommand(): Command {
     if (isList) option.argParser((text: string, before: readonly string[] = []) => [...before, text]);
     command.addOption(option);
   }
-  return command.option('--check', 'ask the agent that listens at --listen whether it has values, and end');
+  return command.option('--check', 'Check the health of the agent at --listen and exit');
 }

@@ -21,12 +21,12 @@ import type { AgentSettings } from './settings/agent-settings';
 import { Turns } from './turns';
 
 const [firstPauseMs, mostPauseMs] = [1_000, 60_000];
-/** How often the agent checks whether its files and the nodes are there. */
+/** How often the agent checks for deleted files and for a restored connection. */
 const checkMs = 2_000;
 
 /**
- * Resolves with the exit code when the agent has ended. Code that only some settings need is loaded on demand, because the
- * agent runs for months.
+ * Runs the agent and resolves with its exit code. Optional features are loaded on demand, because the agent runs for
+ * months.
  */
 export async function runAgent(settings: AgentSettings): Promise<number> {
   const { service, commands, port } = settings;
@@ -43,7 +43,7 @@ interface Loaded {
   readonly openPort?: typeof openPort;
 }
 
-/** Keeps files, the service and what has to be reloaded as the configs are, until it is ended. */
+/** Keeps files and the service in sync with the configs, and triggers reloads, until it is stopped. */
 class Agent {
   readonly #log: AgentLog;
   readonly #end = new AbortController();
@@ -52,9 +52,9 @@ class Agent {
   readonly #files: FileUpkeep;
   readonly #reloads: Reloads;
   readonly #service: Service | undefined;
-  /** Files are not written while a reload decides whether it was the last that was due. */
+  /** Prevents file writes while a finished reload checks whether it was the last pending one. */
   readonly #turns = new Turns();
-  /** What is written, with the number of the reload that it needs. */
+  /** Positions that are written but not yet reported as applied, each with the number of the reload it waits for. */
   #written: readonly { readonly positions: Positions; readonly reload: number }[] = [];
   #hasNews = false;
 
@@ -84,9 +84,9 @@ class Agent {
         const { port: settings, service, commands } = this.settings;
         const warning = initWarning();
         if (warning !== undefined && (service || commands.length > 0)) this.#log.warn(warning);
-        // Probes ask it before there are values.
+        // Open the port first, so that health probes get a response before the configs are loaded.
         const port = settings && (await this.loaded.openPort?.(settings, this.#projects));
-        if (port) this.#log.info(`Listens at ${port.address}.`);
+        if (port) this.#log.info(`Listening on ${port.address}.`);
         signal.addEventListener('abort', () => this.#bell.ring());
         void this.#service?.ended.then(() => this.#end.abort());
         try {
@@ -118,11 +118,11 @@ class Agent {
     if (signal === 'SIGWINCH') return;
     if (!isStopSignal(signal) && signal !== 'SIGHUP')
       return this.#log.info(`Ignored ${signal}: there is no service to forward it to.`);
-    this.#log.info(`Ends because of ${signal}.`);
+    this.#log.info(`Received ${signal}, shutting down.`);
     return this.#end.abort();
   }
 
-  /** Brings the files up to date at the start, after each change, and again after a failure. */
+  /** Syncs the files at startup, after each change, and after a failure. */
   async #keepUp(): Promise<void> {
     const pauses = new GrowingPauses(firstPauseMs, mostPauseMs);
     this.#bell.ring();
@@ -133,7 +133,7 @@ class Agent {
       withinMs = problems.length > 0 || isKept ? pauses.next() : Infinity;
       // A stop signal may have arrived during the write.
       if (this.#end.signal.aborted) return;
-      for (const problem of problems) this.#log.warn(`${problem} Trying again in ${seconds(withinMs)}.`);
+      for (const problem of problems) this.#log.warn(`${problem} Retrying in ${seconds(withinMs)}.`);
       if (problems.length > 0) continue;
       if (!isKept) pauses.reset();
       if (this.#service && !this.#service.isStarted && !isMissing) this.#service.start();
@@ -160,7 +160,7 @@ class Agent {
     this.#sayApplied();
   }
 
-  /** The nodes list what the service really has: written, and reloaded if that is needed. */
+  /** Reports to the server only versions that the service really has: written, and reloaded if necessary. */
   #sayApplied(): void {
     const applied = this.#written.filter(({ reload }) => this.#reloads.isDone(reload)).at(-1);
     if (!applied) return;
@@ -187,15 +187,15 @@ class Agent {
     const { safeEnv } = this.settings;
     const { variables, nested, misnamed, long, withNul, unsafe, clashes } = configVariables(configs, safeEnv);
     const leftOut = (why: string, fields: readonly string[]): readonly string[] =>
-      fields.length > 0 ? [`Not among the variables, because ${why}: ${fields.join(', ')}.`] : [];
+      fields.length > 0 ? [`Skipped environment variables because ${why}: ${fields.join(', ')}.`] : [];
     this.#log.warnOfNew('variables', [
       ...leftOut('they are nested', nested),
-      ...leftOut('no variable can have such a name', misnamed),
+      ...leftOut('their names are invalid', misnamed),
       ...leftOut('they are too long', long),
       ...leftOut('they contain a NUL character', withNul),
       ...(unsafe.length > 0 ? [describeUnsafeVariables(unsafe, safeEnv)] : []),
       ...clashes.map(
-        ({ name, first, other }) => `${first} and ${other} both have ${name}: the variable has that of ${first}.`,
+        ({ name, first, other }) => `${first} and ${other} both define ${name}. Using the value from ${first}.`,
       ),
     ]);
     return { variables, withNul };

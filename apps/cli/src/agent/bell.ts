@@ -1,7 +1,7 @@
-/** The longest time that a timer of Node can have. */
+/** The maximum delay that `setTimeout` supports. */
 const longestMs = 2 ** 31 - 1;
 
-/** Lets a loop sleep until there is something to do. */
+/** Lets a loop sleep until there is work to do. */
 export class Bell {
   #isRung = false;
   #wake: () => void = () => undefined;
@@ -11,7 +11,7 @@ export class Bell {
     this.#wake();
   }
 
-  /** Resolves when it was rung since the last call, or after this time. The process stays alive meanwhile. */
+  /** Resolves once `notify` has been called since the last wait, or after the timeout. Keeps the process alive. */
   async heard(withinMs = Infinity): Promise<void> {
     if (!this.#isRung)
       await new Promise<void>((resolve) => {

@@ -7,18 +7,18 @@ import { WrittenFile } from './files/written-file';
 import { WrittenFolder } from './files/written-folder';
 import type { AgentSettings } from './settings/agent-settings';
 
-/** What became of all files. */
+/** The combined result of writing all outputs. */
 export interface WriteResult {
   readonly hasChanged: boolean;
-  /** Why files are not as they should be. The others are. */
+  /** One error message for each output that failed. All other outputs are up to date. */
   readonly problems: readonly string[];
-  /** Whether a config is missing, of which no file is left from before. */
+  /** Whether a config is missing and no earlier run left a file for it. */
   readonly isMissing: boolean;
-  /** Whether a file of an earlier run stays until the nodes can tell whether it is the newest. */
+  /** Whether a file from an earlier run was kept because it may be newer than the values available now. */
   readonly isKept: boolean;
 }
 
-/** All files that the agent writes. */
+/** Manages all files that the agent writes. */
 export class FileUpkeep {
   readonly #outputs: readonly Output[];
 
@@ -34,22 +34,22 @@ export class FileUpkeep {
     ];
   }
 
-  /** Whether files of an earlier run can stand in while no node answers. */
+  /** Whether files from an earlier run can be used while no node is reachable. */
   get areThere(): boolean {
     return this.#outputs.every(({ isThere }) => isThere);
   }
 
-  /** Whether somebody has removed a file that was written. */
+  /** Whether a written file has since been deleted. */
   get areGone(): boolean {
     return this.#outputs.some(({ isGone }) => isGone);
   }
 
-  /** Whether an earlier agent was ended between a change and its reload. */
+  /** Whether an earlier agent stopped between writing a change and reloading. */
   get isReloadLeft(): boolean {
     return this.#outputs.some(({ reminder }) => reminder.isSet);
   }
 
-  /** Call this when everything that was written is reloaded too. */
+  /** Call this once everything that was written has been reloaded. */
   forgetReload(): void {
     for (const { reminder } of this.#outputs) reminder.clear();
   }

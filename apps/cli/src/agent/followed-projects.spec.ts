@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { AgentLog } from './agent-log';
 import { FollowedProjects } from './followed-projects';
 
-// Specs that run in one group share this mock, so it is the real client by default.
+// Specs that run in one group share this mock, so it defaults to the real client.
 jest.mock('@config-guardian/client', () => {
   const actual = jest.requireActual<{ readonly connect: typeof connect }>('@config-guardian/client');
   return { ...actual, connect: jest.fn(actual.connect) };
@@ -15,7 +15,7 @@ jest.mock('@config-guardian/client', () => {
 const folder = mkdtempSync(join(tmpdir(), 'agent-projects-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-it('tells once when the nodes answer again, after a start from the cache and after a long time without', async () => {
+it('logs once when the connection is restored, after starting from the cache or after a long outage', async () => {
   const apiKeyFile = join(folder, 'key');
   writeFileSync(apiKeyFile, 'cfg_any\n');
   let status: Status = { source: 'cache', index: 7, ageMs: 60_000 };
@@ -41,8 +41,8 @@ it('tells once when the nodes answer again, after a start from the cache and aft
     projects.logReturnOfNodes();
     return lines.splice(0);
   };
-  expect(told(status)).toEqual(['Follows 1 config, with the values of the cache.']);
-  const again = ['The nodes answer again, and the values are current.'];
+  expect(told(status)).toEqual(['Watching 1 config, using cached values.']);
+  const again = ['Connection restored. Values are up to date.'];
   expect(told({ source: 'live', index: 7, ageMs: 20 })).toEqual(again);
   expect([told({ source: 'live', index: 7, ageMs: 20 }), told({ source: 'live', index: 7, ageMs: 130_000 })]).toEqual([
     [],

@@ -10,17 +10,17 @@ import type { AgentValues } from './agent-values';
 import { GrowingPauses, pause, seconds } from './pauses';
 import type { AgentSettings, ProjectSettings } from './settings/agent-settings';
 
-/** How long a start waits for the nodes before it takes the values of the cache. */
+/** How long to wait for a node at startup before falling back to the cache. */
 const cacheAfterMs = 5_000;
 const [firstPauseMs, mostPauseMs] = [1_000, 30_000];
-/** Nodes count as away while the values are older. The client warns then too. */
+/** The cluster counts as unreachable once the values are older than this. The SDK warns at the same threshold. */
 const awayMs = 120_000;
 const ranks: Readonly<Record<Status['source'], number>> = { live: 0, cache: 1, defaults: 2 };
 
-/** How far the values of each project have come. */
+/** The log index of each project's values. */
 export type Positions = readonly number[];
 
-/** Follows all projects. A key that several have belongs to the one that is named first. */
+/** Watches all configured projects. If several have the same key, the first project wins. */
 export class FollowedProjects implements AgentValues {
   #live: readonly LiveConfigs[] = [];
   readonly #warnedOf = new Set<string>();
@@ -66,14 +66,14 @@ export class FollowedProjects implements AgentValues {
     return this.#live.map(({ status }) => status.index);
   }
 
-  /** Says that everything up to these positions is applied. */
+  /** Reports that everything up to these positions has been applied. */
   sayApplied(positions: Positions): void {
     for (const [n, live] of this.#live.entries()) live.sayApplied(positions[n] ?? 0);
   }
 
   /**
-   * Resolves with true when all projects have values, and with false when the signal came first. Rejects when the settings
-   * are wrong.
+   * Resolves with true once all projects have loaded, or with false if `signal` is aborted first. Rejects if the
+   * settings are invalid.
    */
   async connect(signal: AbortSignal): Promise<boolean> {
     for (const { apiKeyFile } of this.settings.projects) await requireApiKey(apiKeyFile);
@@ -93,16 +93,16 @@ export class FollowedProjects implements AgentValues {
     const { source } = this.status;
     this.#areNodesAway = source !== 'live';
     const { length } = this.keys();
-    const from = source === 'live' ? '' : ', with the values of the cache';
-    this.log.info(`Follows ${length} config${length === 1 ? '' : 's'}${from}.`);
+    const from = source === 'live' ? '' : ', using cached values';
+    this.log.info(`Watching ${length} config${length === 1 ? '' : 's'}${from}.`);
     return true;
   }
 
-  /** Call this now and then: it logs when the nodes answer again, after a start from the cache or a long time without. */
+  /** Logs when the connection is restored after a start from the cache or a long outage. Call it periodically. */
   logReturnOfNodes(): void {
     const { source, ageMs, unavailable } = this.status;
     const areAway = source !== 'live' || unavailable !== undefined || ageMs > awayMs;
-    if (this.#areNodesAway && !areAway) this.log.info('The nodes answer again, and the values are current.');
+    if (this.#areNodesAway && !areAway) this.log.info('Connection restored. Values are up to date.');
     this.#areNodesAway = areAway;
   }
 
@@ -120,7 +120,7 @@ export class FollowedProjects implements AgentValues {
         if (!(error instanceof ConfigError)) throw error;
         if (error.code !== 'no-values') stop('failed', error.message);
         const pauseMs = pauses.next();
-        this.log.warn(`${error.message} Trying again in ${seconds(pauseMs)}.`);
+        this.log.warn(`${error.message} Retrying in ${seconds(pauseMs)}.`);
         await pause(pauseMs, signal);
       }
     }
@@ -130,17 +130,18 @@ export class FollowedProjects implements AgentValues {
   async #connectOnce(project: ProjectSettings): Promise<LiveConfigs> {
     const live = await connect(this.#optionsFor(project));
     const { service, folder, once } = this.settings;
-    // A service would start without its variables, a folder would lose a file, and --once would report success.
+    // With configs missing, a service would start without its variables, a directory would lose a file, and --once
+    // would report success.
     const needsAll = service !== undefined || folder !== undefined || once;
     const lacking = live.status.unavailable?.filter((key) => !live.has(key)) ?? [];
     if (!needsAll || lacking.length === 0) return live;
     await live.close();
-    throw new ConfigError('no-values', `There is no earlier value of ${lacking.join(', ')} to start with.`);
+    throw new ConfigError('no-values', `Cannot start: no cached value for ${lacking.join(', ')}.`);
   }
 
   #optionsFor({ urls, apiKeyFile, keys }: ProjectSettings): ConnectOptions {
     const { app, instance, cacheDir, tls, once, waitMs: mostMs } = this.settings;
-    // Less than a short limit of --once, so that there is time to say why no node has answered.
+    // Stay below a short --once timeout, to leave time to report why no node responded.
     const waitMs = once ? Math.min(cacheAfterMs, Math.ceil(mostMs * 0.9) || 1) : cacheAfterMs;
     return {
       ...{ urls, app, tls, waitMs, saysApplied: true },
@@ -158,23 +159,26 @@ export class FollowedProjects implements AgentValues {
     for (const key of this.#live.flatMap((one) => one.keys())) {
       if (seen.has(key) && !this.#warnedOf.has(key)) {
         this.#warnedOf.add(key);
-        this.log.warn(`Several projects have ${key}: that of the project named first counts.`);
+        this.log.warn(`${key} exists in several projects. Using the one from the first project.`);
       }
       seen.add(key);
     }
   }
 }
 
-/** No node can tell that a path is wrong. Later, the file may be away for a moment while the key is replaced. */
+/**
+ * Checks the file at startup, because a node cannot detect a wrong path. Later, the file may briefly be missing during
+ * key rotation.
+ */
 async function requireApiKey(path: string): Promise<void> {
   const text = await readFile(path, 'utf8').catch((error: unknown) =>
-    stop('failed', `The file with the API key, ${path}, cannot be read: ${reasonOf(error as Error)}.`),
+    stop('failed', `Cannot read the API key file ${path}: ${reasonOf(error as Error)}.`),
   );
   if (!text.trim().startsWith('cfg_'))
-    stop('failed', `${path} has no API key of a project. Such a key begins with cfg_.`);
+    stop('failed', `${path} does not contain a project API key. API keys start with cfg_.`);
 }
 
-/** The same at each start, whatever the order of the projects. */
+/** The name is stable across restarts and does not depend on the order of the projects. */
 function cacheNameOf(apiKeyFile: string, keys: readonly string[] = []): string {
   const mark = createHash('sha256')
     .update([apiKeyFile, ...keys].join('\n'))

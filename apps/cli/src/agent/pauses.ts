@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 
-/** Growing, random pauses between attempts: each is half as long as the present limit at least. */
+/** Exponential backoff with jitter: each delay is between 50% and 100% of the current limit. */
 export class GrowingPauses {
   #failures = 0;
 
@@ -21,9 +21,9 @@ export class GrowingPauses {
   }
 }
 
-/** Resolves after this time, or when the signal is aborted. */
+/** Resolves after `ms`, or when the signal is aborted. */
 export const pause = (ms: number, signal: AbortSignal): Promise<void> =>
   wait(ms, undefined, { signal }).catch(() => undefined);
 
-/** For messages: `3 s`. */
+/** Formats a duration for messages: `3 s`. */
 export const seconds = (ms: number): string => `${ms < 1_000 ? (ms / 1_000).toFixed(1) : Math.round(ms / 1_000)} s`;

@@ -6,7 +6,7 @@ import type { AgentLog } from './agent-log';
 import type { Action } from './reload/reloads';
 
 const defaultStopTimeoutMs = 30_000;
-const advice = 'Name only the configs that it needs: --keys KEY,KEY';
+const advice = 'Select only the configs that it needs with --keys KEY,KEY';
 
 export interface ServiceVariables {
   readonly variables: Readonly<Record<string, string>>;
@@ -22,7 +22,7 @@ interface Instance {
   readonly exitCode: Promise<number>;
   /** Whether a file, or a config served by the agent's port, has changed since it started. */
   hasStaleValues: boolean;
-  /** Set once a restart has begun to stop it, so its exit does not end the agent. */
+  /** Set once a restart has begun to stop it, so that its exit does not stop the agent. */
   isReplaced: boolean;
   /** Whether one of its processes needed SIGKILL. */
   wasKilled: boolean;
@@ -43,7 +43,7 @@ export class Service implements Action {
   constructor(
     private readonly command: readonly string[],
     private readonly variables: () => ServiceVariables,
-    /** If undefined, the default applies, and a stop of the agent waits for the command itself without a limit. */
+    /** If undefined, the default applies, except that the agent's own shutdown waits for the command indefinitely. */
     private readonly stopTimeoutMs: number | undefined,
     private readonly log: AgentLog,
   ) {
@@ -63,7 +63,7 @@ export class Service implements Action {
     if (this.#instance) this.#instance.hasStaleValues = true;
   }
 
-  /** Whether the service was started with other values than the current ones. */
+  /** Whether the values have changed since the service was started. */
   isOutdated(): boolean {
     if (!this.#instance) return false;
     const { variables, withNul } = this.variables();
@@ -102,10 +102,10 @@ export class Service implements Action {
     void this.#finish(instance);
   }
 
-  /** Restarts the service with the current values. Rejects, before it stops anything, if they cannot be passed. */
+  /** Restarts the service with the current values. If they cannot be passed to it, rejects before stopping anything. */
   async run(): Promise<string> {
     const instance = this.#instance;
-    if (this.#isEnding) return `${this.#name} has ended.`;
+    if (this.#isEnding) return `${this.#name} has exited.`;
     if (!instance || !this.isOutdated()) return `${this.#name} has the current values, so it needs no restart.`;
     const checked = this.variables();
     const problem = this.#problemWith(checked);
@@ -114,7 +114,7 @@ export class Service implements Action {
     const survivors = await this.#stop(instance);
     if (survivors.length > 0) throw new Error(`${this.#name} is not restarted while its old processes are running.`);
     await instance.tree.release();
-    if (this.#isEnding) return `${this.#name} has ended.`;
+    if (this.#isEnding) return `${this.#name} has exited.`;
     const latest = this.variables();
     this.start((this.#problemWith(latest) === undefined ? latest : checked).variables);
     return `Restarted ${this.#name}.`;
@@ -131,8 +131,8 @@ export class Service implements Action {
     if (this.#isEnding) return;
     this.#isEnding = true;
     const code = await instance.exitCode;
-    this.log.info(`${this.#name} has ended with exit code ${code}.`, { exitCode: code });
-    // A command that succeeds by itself and leaves a daemon has done what it is meant to do.
+    this.log.info(`${this.#name} exited with code ${code}.`, { exitCode: code });
+    // A command that exits successfully and leaves a daemon behind did so on purpose.
     const sparesDaemons = code === 0 && !this.#stopSignal;
     const survivors = await this.#stop(instance, sparesDaemons);
     const daemons = sparesDaemons ? instance.tree.pids().filter((pid) => !survivors.includes(pid)) : [];

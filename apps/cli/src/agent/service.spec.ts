@@ -8,8 +8,8 @@ import { Service } from './service.later';
 const folder = mkdtempSync(join(tmpdir(), 'agent-service-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-describe('the service of an agent', () => {
-  it('is killed when it ignores that it has to end for a restart, and has the new values then', async () => {
+describe('Service', () => {
+  it('kills a service that ignores SIGTERM, and restarts it with the new values', async () => {
     const [out, logged]: [string, string[]] = [join(folder, 'out'), []];
     let port = '80';
     const program = `trap "" TERM; echo "$PORT" >> "${out}"; while :; do sleep 0.05; done`;
@@ -27,29 +27,29 @@ describe('the service of an agent', () => {
     expect(await service.run()).toContain('needs no restart');
     port = '81';
     expect(await service.run()).toBe('Restarted sh.');
-    await eventually('it has started anew', () => lines() === '80\n81\n');
+    await eventually('it has restarted', () => lines() === '80\n81\n');
     expect(logged).toContain('warning: sh did not exit within 0.1 s. Sending SIGKILL to its processes.');
     service.passOn('SIGTERM');
     expect(logged).toContain('SIGTERM: waiting for sh to exit.');
-    expect(await service.run()).toBe('sh has ended.');
+    expect(await service.run()).toBe('sh has exited.');
     expect(await service.ended).toBe(137);
     expect(lines()).toBe('80\n81\n');
   });
 
-  it('is restarted once its variables are no longer too long', async () => {
+  it('restarts the service once its variables fit again', async () => {
     let text = 'short';
     const log = new AgentLog('text', () => undefined);
     const service = new Service(['sleep', '300'], () => ({ variables: { TEXT: text }, withNul: [] }), 60_000, log);
     service.start();
     text = 'x'.repeat(200_000);
-    await expect(service.run()).rejects.toThrow('All variables together are more than');
+    await expect(service.run()).rejects.toThrow('The environment variables are too large');
     text = 'shorter';
     expect(await service.run()).toBe('Restarted sleep.');
     service.passOn('SIGTERM');
     expect(await service.ended).toBe(0);
   });
 
-  it('that cannot be started ends the agent as a shell would', async () => {
+  it('exits with 127, like a shell, if the command does not exist', async () => {
     const service = new Service(
       ['no-such-program'],
       () => ({ variables: {}, withNul: [] }),

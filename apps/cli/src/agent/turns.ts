@@ -1,4 +1,4 @@
-/** Lets one piece of work begin when the one before has ended. */
+/** Runs asynchronous tasks one at a time, in order. */
 export class Turns {
   #last: Promise<unknown> = Promise.resolve();
 

@@ -27,7 +27,7 @@ function following({ once }: { readonly once: boolean }): FollowedProjects {
   return new FollowedProjects(settings, new AgentLog('text', (line) => void lines.push(line)), () => undefined);
 }
 
-it('warns and is unhealthy while a config cannot be decrypted, and follows the others', async () => {
+it('warns and reports unhealthy while a config cannot be decrypted, but keeps watching the others', async () => {
   const projects = following({ once: false });
   await projects.connect(new AbortController().signal);
   await eventually('a stream', () => node.streams.size === 1);
@@ -47,12 +47,12 @@ it('does not write an incomplete state with --once', async () => {
   node.undecryptable.add('db');
   const stop = new AbortController();
   const connected = following({ once: true }).connect(stop.signal);
-  await eventually('a warning', () => lines.join().includes('no earlier value of db'));
+  await eventually('a warning', () => lines.join().includes('no cached value for db'));
   stop.abort();
   expect(await connected).toBe(false);
 });
 
-it('returns 503, not 404 or a shorter list, for such a config without an earlier value', () => {
+it('returns 503, not 404 or a partial list, for an undecryptable config without a cached value', () => {
   const values = new GivenValues({ flags: '1' });
   values.status = { ...values.status, unavailable: ['db'] };
   const refusal = expect.objectContaining({ status: 503, code: 'secrets-key-missing' }) as Error;

@@ -16,13 +16,13 @@ export async function writeOnce(settings: AgentSettings): Promise<number> {
   const files = new FileUpkeep(settings, isReloaded, log);
   if (!(await projects.connect(AbortSignal.timeout(settings.waitMs)))) {
     const late = `No node returned the configs within ${seconds(settings.waitMs)}`;
-    log.warn(files.areThere ? `${late}: the files stay as they are.` : `${late}, and there are no files from before.`);
+    log.warn(files.areThere ? `${late}. Keeping the existing files.` : `${late}, and there are no existing files.`);
     return files.areThere ? 0 : exitCodes.failed;
   }
   const { problems, isMissing } = await files.write(projects);
   for (const problem of problems) log.warn(problem);
   await projects.close();
-  // The reminder is set by a change of this run, or by an earlier run whose reload has failed.
+  // The reload marker is set by a change in this run, or by an earlier run whose reload failed.
   const outcome = isReloaded && files.isReloadLeft ? await reload(settings, log) : undefined;
   if (outcome === 'done') files.forgetReload();
   await files.cleanedUp();

@@ -9,7 +9,7 @@ const seen: { readonly key: unknown; readonly body: string }[] = [];
 
 async function answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
   seen.push({ key: request.headers['idempotency-key'], body: await text(request) });
-  // It took the change, and nobody learns of it.
+  // The node accepts the write, but the response is lost.
   if (seen.length === 1) request.socket.destroy();
   else response.end('{"version":2}');
 }
@@ -22,7 +22,7 @@ afterAll(async () => {
   await closed;
 });
 
-it('sends a change whose answer was lost again with the same Idempotency-Key, and the next one with another', async () => {
+it('retries a write whose response was lost with the same Idempotency-Key, and uses a new key for the next write', async () => {
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   const access = { server: { url }, authorization: async () => 'Bearer test', renew: async () => false };
   const api = new Api(access, new Progress());
@@ -35,14 +35,14 @@ it('sends a change whose answer was lost again with the same Idempotency-Key, an
   expect(next?.key).not.toBe(lost?.key);
 });
 
-describe('when the node falls after it has taken a change', () => {
+describe('when the node crashes after accepting a write', () => {
   const access = (url: string) => ({
     server: { url },
     authorization: async () => 'Bearer test',
     renew: async () => false,
   });
 
-  /** A node that takes one change, and falls. */
+  /** Starts a node that accepts one write and then crashes. */
   async function fallen(): Promise<{ readonly url: string; readonly port: number }> {
     const node = createServer((request) => {
       request.socket.destroy();
@@ -53,10 +53,10 @@ describe('when the node falls after it has taken a change', () => {
     return { url: `http://127.0.0.1:${port}`, port };
   }
 
-  it('the change is sent again until the node has started', async () => {
+  it('retries until the node has restarted', async () => {
     const { url, port } = await fallen();
     const changed = new Api(access(url), new Progress()).change('PUT', '/v1/one', { content: 1 });
-    // Longer than the first pauses, so that some attempts are refused.
+    // Longer than the first backoff delays, so that some connection attempts are refused.
     await new Promise((resolve) => setTimeout(resolve, 1_000));
     let asked = 0;
     const back = createServer((_request, response) => {
@@ -70,25 +70,25 @@ describe('when the node falls after it has taken a change', () => {
     await new Promise((resolve) => back.close(resolve));
   });
 
-  it('and it does not come back, the error says that the change may have been made', async () => {
+  it('reports that the change may have been applied if the node does not come back', async () => {
     const { url } = await fallen();
     const changed = new Api(access(url), new Progress(), 0).change('PUT', '/v1/one', { content: 1 });
-    await expect(changed).rejects.toThrow(/ECONNREFUSED.* The change may have been made/);
+    await expect(changed).rejects.toThrow(/ECONNREFUSED.* The change may have been applied/);
   });
 });
 
-it('gives up sooner on a node that takes long for each refusal', async () => {
+it('gives up sooner when each error response is slow', async () => {
   let asked = 0;
   const slow = createServer((_request, response) => {
     asked += 1;
     response.statusCode = 503;
-    setTimeout(() => response.end('{"code":"not-ready","title":"The database is away."}'), 60);
+    setTimeout(() => response.end('{"code":"not-ready","title":"The database is unavailable."}'), 60);
   });
   await new Promise<void>((resolve) => void slow.listen(0, '127.0.0.1', resolve));
   const url = `http://127.0.0.1:${(slow.address() as AddressInfo).port}`;
   const access = { server: { url }, authorization: async () => 'Bearer test', renew: async () => false };
-  await expect(new Api(access, new Progress(), 100).get('/v1/history')).rejects.toThrow('The database is away.');
-  // Two use up the time, or one on a busy machine. Refusals that come at once are followed by four more requests.
+  await expect(new Api(access, new Progress(), 100).get('/v1/history')).rejects.toThrow('The database is unavailable.');
+  // Two requests exhaust the timeout, or one on a busy machine. Immediate errors would be retried four times.
   expect(asked).toBeLessThanOrEqual(2);
   slow.closeAllConnections();
   await new Promise((resolve) => slow.close(resolve));

@@ -11,11 +11,11 @@ import { Refusal } from './refusal';
 import type { Answer, ApiRequest, Server } from './send-request';
 import { openRequest, sendRequest, Unreachable } from './send-request';
 
-/** How a command authenticates: with a token from its environment, or with a login. */
+/** How a command authenticates: with `CG_TOKEN` or with a stored session. */
 export interface Access {
   readonly server: Server;
   authorization(): Promise<string>;
-  /** Called after a 401. Resolves with true when another authorization is worth a try. */
+  /** Called after a 401. Resolves with true if the request should be retried with new credentials. */
   renew(): Promise<boolean>;
 }
 
@@ -24,22 +24,26 @@ export type Query = Readonly<Record<string, string | number | boolean | undefine
 const patienceMs = 60_000;
 const attempts = 5;
 const longestPauseMs = 15_000;
-/** A request that may have arrived is sent again for longer, and more often: a node that fell needs some seconds to start. */
-const afterLoss = { patienceMs: 30_000, longestPauseMs: 2_000 } as const;
-/** Streams end with their access token, which lasts 15 minutes; this reconnects before. */
+/**
+ * A request that may have reached the node is retried longer and more often, because a crashed node needs a few seconds
+ * to restart.
+ */
+const afterLoss = { timeoutMs: 30_000, maxBackoffMs: 2_000 } as const;
+/** A stream ends when its access token expires after 15 minutes, so reconnect before that. */
 const streamMs = 10 * 60_000;
 
-/** Whether the text is an id of the server and not a name. */
+/** Whether the string is a UUID rather than a name. */
 export const isId = (text: string): boolean => /^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/.test(text);
 
 /**
- * Sends requests to the public API. Numbers that JavaScript would change are `KeptNumber`s, in answers and in what is sent.
+ * A client for the public API. Numbers that would lose precision in JavaScript are `KeptNumber`s in both requests and
+ * responses.
  */
 export class Api {
   constructor(
     private readonly access: Access,
     private readonly progress: Progress,
-    private readonly returnsWithinMs: number = afterLoss.patienceMs,
+    private readonly returnsWithinMs: number = afterLoss.timeoutMs,
   ) {}
 
   get url(): string {
@@ -51,7 +55,7 @@ export class Api {
     return parseStored((await this.#patiently(() => this.#ask(request))).text) as Body;
   }
 
-  /** All items of a list, page by page. */
+  /** Fetches all pages of a list. */
   async list<Item>(path: string, query: Query = {}): Promise<readonly Item[]> {
     const items: Item[] = [];
     let cursor: string | undefined;
@@ -65,7 +69,7 @@ export class Api {
     return items;
   }
 
-  /** Sends a change. All attempts have the same `Idempotency-Key`, so it is made once, however many of them arrive. */
+  /** Sends a write. All retries use the same `Idempotency-Key`, so it is applied at most once. */
   async change<Body>(
     method: 'POST' | 'PUT' | 'PATCH' | 'DELETE',
     path: string,
@@ -85,14 +89,14 @@ export class Api {
     return (answer.text === '' ? undefined : parseStored(answer.text)) as Body;
   }
 
-  /** Asks what a deletion would take away. */
+  /** Previews what a deletion would remove. */
   async previewDeletion<Body>(path: string): Promise<Body> {
-    // A node of an older release does not know `dryRun`. It deletes nothing either, because no version is 0.
+    // Older nodes ignore `dryRun`. `If-Match: "0"` never matches, so they do not delete anything either.
     const request = { method: 'DELETE', path: `${path}?dryRun=true`, headers: { 'If-Match': '"0"' }, patienceMs };
     return parseStored((await this.#patiently(() => this.#ask(request))).text) as Body;
   }
 
-  /** For POST requests that change nothing, such as validations. */
+  /** Sends a POST request that has no side effects, such as a validation. */
   async check<Body>(path: string, body: object): Promise<Body> {
     const request = { method: 'POST', path, body: jsonText(body), patienceMs };
     return parseStored((await this.#patiently(() => this.#ask(request))).text) as Body;
@@ -131,18 +135,18 @@ export class Api {
         if (isLast()) throw lostAt === undefined ? refusal : new Unreachable(refusal.message, true);
       }
       const told = answer instanceof Unreachable ? 0 : Number(answer.headers['retry-after'] ?? 0);
-      const own = Math.min(200 * 2 ** attempt, lostAt === undefined ? longestPauseMs : afterLoss.longestPauseMs);
-      // Spreads the next attempts of clients that were refused together.
-      await wait(Math.min(Math.max(told * 1_000, own), longestPauseMs) * (1 + Math.random() / 4));
+      const backoffMs = Math.min(200 * 2 ** attempt, lostAt === undefined ? longestPauseMs : afterLoss.maxBackoffMs);
+      // Add jitter, so that clients that failed together do not retry together.
+      await wait(Math.min(Math.max(told * 1_000, backoffMs), longestPauseMs) * (1 + Math.random() / 4));
     }
   }
 
-  /** The events of a stream after `lastEventId`, until it ends. To continue, pass the last id that it gave. */
+  /** Yields the events after `lastEventId` until the stream ends. To resume, pass the last ID that was received. */
   async *events(path: string, lastEventId: string): AsyncGenerator<StreamBlock, void> {
     const { server } = this.access;
-    const own = { Accept: 'text/event-stream', 'Accept-Encoding': 'identity', 'Last-Event-ID': lastEventId };
+    const streamHeaders = { Accept: 'text/event-stream', 'Accept-Encoding': 'identity', 'Last-Event-ID': lastEventId };
     const open = async (): Promise<IncomingMessage> => {
-      const headers = { ...own, Authorization: await this.access.authorization() };
+      const headers = { ...streamHeaders, Authorization: await this.access.authorization() };
       return openRequest(server, { method: 'GET', path, headers, patienceMs: streamMs });
     };
     let stream = await open();
@@ -164,7 +168,7 @@ export class Api {
 function tellIfLost(error: unknown): never {
   if (!(error instanceof Unreachable && error.wasConnected)) throw error;
   throw new Unreachable(
-    `${error.message.replace(/\.?$/, '.')} The change may have been made: look before you repeat it.`,
+    `${error.message.replace(/\.?$/, '.')} The change may have been applied. Check before you retry.`,
     true,
   );
 }

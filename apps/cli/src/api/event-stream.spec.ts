@@ -4,7 +4,7 @@ import { createServer, get } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { eventsOf } from './event-stream';
 
-it('takes only a line feed as the end of a line, wherever the answer was cut', async () => {
+it('treats only a line feed as a line ending, wherever the response is split into chunks', async () => {
   const data = JSON.stringify({ text: 'one\u2028two\u2029three\u0085four\v\f' });
   const sent = Buffer.from(`: hi\n\nid: 7\nevent: change\ndata: ${data}\n\nage: 3\nid: 8\n\n`);
   const server = createServer((_request, response) => {

@@ -5,9 +5,9 @@ import { EventParser } from '../../../../libs/client/src/event-parser';
 /** Nodes send a heartbeat every 10 seconds. */
 const silenceMs = 30_000;
 
-/** Ends when the stream ends or has been silent for too long. */
+/** Yields events until the stream ends or has been idle for too long. */
 export async function* eventsOf(stream: IncomingMessage): AsyncGenerator<StreamBlock, void> {
-  stream.socket.setTimeout(silenceMs, () => stream.destroy(new Error('the node fell silent')));
+  stream.socket.setTimeout(silenceMs, () => stream.destroy(new Error('the node stopped sending heartbeats')));
   const blocks: StreamBlock[] = [];
   const parser = new EventParser((block) => void blocks.push(block));
   for await (const chunk of stream) {

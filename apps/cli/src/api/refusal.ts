@@ -1,17 +1,17 @@
 import type { Answer } from './send-request';
 
-/** One wrong place: a JSON pointer into the request, or the name of a parameter. */
+/** A validation error, located by a JSON Pointer into the request or by a parameter name. */
 export interface InputError {
   readonly pointer?: string;
   readonly parameter?: string;
-  /** What the value breaks, such as `maximum`. */
+  /** The JSON Schema keyword that failed, such as `maximum`. */
   readonly keyword?: string;
   readonly message: string;
-  /** The name of a missing member or secret. */
+  /** The name of a missing field or secret. */
   readonly missing?: string;
 }
 
-/** A config that a new schema would refuse. */
+/** A config that would be invalid under a new schema. */
 export interface BrokenConfig {
   readonly projectId: string;
   readonly key: string;
@@ -27,36 +27,36 @@ interface Problem {
   readonly breaks?: readonly BrokenConfig[];
 }
 
-/** Problems of the content, or of the version that it is based on: repeating the request does not help. */
+/** Problems with the content or with its base version. Retrying does not help. */
 const ofContent: ReadonlySet<string> = new Set([
   ...['content-invalid', 'value-not-representable', 'malformed-json', 'version-conflict', 'key-taken'],
   ...['validation-cut-off', 'schema-breaks-configs', 'import-differs'],
 ]);
 
-/** These end only when somebody changes the nodes. */
+/** These persist until an operator intervenes. */
 const lasting: ReadonlySet<string> = new Set(['cluster-upgrading', 'secrets-key-missing']);
 
-/** Advice in terms of `cg`, which the server cannot give. */
+/** Hints specific to `cg`, which the server cannot give. */
 const waysOn: Readonly<Record<string, string>> = {
-  'revision-not-found': 'cg history KEY lists the versions.',
-  'client-certificate-required': 'Name the PEM files of yours in CG_CERT and CG_CERT_KEY.',
+  'revision-not-found': 'Run `cg history KEY` to list the versions.',
+  'client-certificate-required': 'Set CG_CERT and CG_CERT_KEY to the PEM files of your client certificate.',
 };
 
-/** The node answered with an error. */
+/** An error response from the server. */
 export class Refusal extends Error {
   readonly status: number;
   readonly code: string;
   readonly errors: readonly InputError[];
   readonly currentVersion: number | undefined;
   readonly breaks: readonly BrokenConfig[];
-  /** Commands that help in this case. */
+  /** Hints that a command adds for this error. */
   advice: readonly string[] = [];
 
   constructor({ status, headers, text }: Answer, url: string) {
     const problem = problemIn(text);
-    const elsewhere = headers.location === undefined ? '' : `, and points to ${headers.location}`;
-    const strange = `${url} answered ${status}${elsewhere}, which is no answer of Config Guardian. Is the address right?`;
-    super(problem === undefined ? strange : (problem.detail ?? problem.title ?? `The node answered ${status}.`));
+    const elsewhere = headers.location === undefined ? '' : `with a redirect to ${headers.location}`;
+    const strange = `${url} returned HTTP ${status}${elsewhere}, which is not a Config Guardian response. Check the URL.`;
+    super(problem === undefined ? strange : (problem.detail ?? problem.title ?? `The server returned HTTP ${status}.`));
     this.status = status;
     this.code = problem?.code ?? '';
     this.errors = problem?.errors ?? [];
@@ -68,7 +68,7 @@ export class Refusal extends Error {
     return ofContent.has(this.code);
   }
 
-  /** Repeating the request is safe and may succeed: nothing was written, or it returns the first outcome. */
+  /** Whether a retry is safe and may succeed: either nothing was written, or the retry returns the first outcome. */
   get isTemporary(): boolean {
     return [429, 503, 504].includes(this.status) && !lasting.has(this.code);
   }
@@ -84,7 +84,7 @@ export class Refusal extends Error {
   }
 }
 
-/** The place in a config or schema, of a pointer into the request that brings it. */
+/** Converts a pointer into the request body to a pointer into the config or schema. */
 export const withinContent = (pointer: string): string => pointer.replace(/^\/content(?=\/|$)/, '');
 
 function problemIn(text: string): Problem | undefined {

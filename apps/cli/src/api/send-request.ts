@@ -12,7 +12,7 @@ import { Unreachable } from './unreachable';
 
 export { Unreachable };
 
-/** The address of the server, and the PEM files for TLS besides what Node trusts. */
+/** The server's URL and optional PEM files for TLS. `ca` is trusted in addition to Node's default CAs. */
 export interface Server {
   readonly url: string;
   readonly ca?: string | undefined;
@@ -35,10 +35,10 @@ export interface Answer {
   readonly text: string;
 }
 
-/** Several requests of a command share a connection. */
+/** The requests of one command reuse a connection. */
 const agents = { 'http:': new HttpAgent({ keepAlive: true }), 'https:': new HttpsAgent({ keepAlive: true }) };
 
-/** Sends the request once. */
+/** Sends the request once, without retries. */
 export async function sendRequest(server: Server, request: ApiRequest): Promise<Answer> {
   const incoming = await openRequest(server, request);
   const { statusCode: status = 0, headers } = incoming;
@@ -46,11 +46,14 @@ export async function sendRequest(server: Server, request: ApiRequest): Promise<
     const bytes = await buffer(incoming);
     return { status, headers, text: (headers['content-encoding'] === 'gzip' ? gunzipSync(bytes) : bytes).toString() };
   } catch (error) {
-    throw new Unreachable(`The answer of ${server.url} was cut off: ${causeOf(error)}`, true);
+    throw new Unreachable(`The response from ${server.url} was interrupted: ${causeOf(error)}`, true);
   }
 }
 
-/** Resolves when the answer begins. Redirects are not followed: they would take the token elsewhere. */
+/**
+ * Resolves once the response headers arrive. Redirects are not followed, because that would send the token to another
+ * server.
+ */
 export async function openRequest(server: Server, request: ApiRequest): Promise<IncomingMessage> {
   const url = new URL(server.url.replace(/\/+$/, '') + request.path);
   const proxy = proxyFor(url);
@@ -74,9 +77,9 @@ export async function openRequest(server: Server, request: ApiRequest): Promise<
       outgoing.end(request.body);
     });
   } catch (error) {
-    const why = signal.aborted ? 'it takes too long.' : causeOf(error);
+    const why = signal.aborted ? 'the request timed out.' : causeOf(error);
     const way = proxy === undefined ? '' : ` through the proxy ${proxy.origin}`;
-    throw new Unreachable(`${url.origin} does not answer${way}: ${why}`, wasConnected);
+    throw new Unreachable(`Cannot reach ${url.origin}${way}: ${why}`, wasConnected);
   }
 }
 
@@ -93,25 +96,24 @@ function tlsOf({ ca, cert, key }: Server): { ca?: Buffer; cert?: Buffer; key?: B
     try {
       return readFileSync(path);
     } catch (error) {
-      return stop('failed', `A file for TLS cannot be read: ${(error as Error).message}`);
+      return stop('failed', `Cannot read a TLS file: ${(error as Error).message}`);
     }
   };
   return { ...(ca && { ca: read(ca) }), ...(cert && { cert: read(cert) }), ...(key && { key: read(key) }) };
 }
 
-const unknownAuthority =
-  'If an authority of your own has signed its certificate, name the file of that authority in CG_CA.';
-/** Advice by the code of the network error. */
+const unknownAuthority = "If the certificate is signed by a private CA, set CG_CA to that CA's PEM file.";
+/** Hints by network error code. */
 const hints: Readonly<Record<string, string>> = {
   SELF_SIGNED_CERT_IN_CHAIN: unknownAuthority,
   DEPTH_ZERO_SELF_SIGNED_CERT: unknownAuthority,
   UNABLE_TO_VERIFY_LEAF_SIGNATURE: unknownAuthority,
   UNABLE_TO_GET_ISSUER_CERT_LOCALLY: unknownAuthority,
-  ECONNREFUSED: 'Is the address right, and does the node run?',
-  ENOTFOUND: 'Is the address right?',
+  ECONNREFUSED: 'Check the URL and that the server is running.',
+  ENOTFOUND: 'Check the URL.',
 };
 
-/** Several addresses of one name fail together, with a message for each. */
+/** If a host name has several addresses, the error is an AggregateError with one message per address. */
 function causeOf(error: unknown): string {
   const {
     errors,
@@ -122,7 +124,7 @@ function causeOf(error: unknown): string {
     readonly code?: string;
   };
   const why = errors?.map((one) => one.message).join(', ') ?? (message || code || 'unknown reason');
-  if (why.includes('wrong version number')) return 'it speaks no TLS there. Is it http:// in place of https://?';
+  if (why.includes('wrong version number')) return 'the server does not use TLS. Try http:// instead of https://.';
   const hint = hints[code];
   return `${why.replace(/[.]$/, '')}.${hint === undefined ? '' : ` ${hint}`}`;
 }

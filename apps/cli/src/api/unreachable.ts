@@ -1,4 +1,4 @@
-/** The server did not answer. */
+/** The server did not respond. */
 export class Unreachable extends Error {
   constructor(
     message: string,

@@ -9,7 +9,7 @@ import { placesOf } from '../projects/places';
 import type { Agreement } from '../requests/agreement-options';
 import { isForLater } from '../requests/agreement-options';
 import type { ChangesetItem } from '../requests/leave-request';
-import { changeOrRequest, isOfApproval } from '../requests/leave-request';
+import { approvalIn, changeOrRequest, isOfApproval } from '../requests/leave-request';
 import { describeItems } from '../requests/request';
 
 interface Preview extends SchemaChange {
@@ -20,7 +20,7 @@ interface Preview extends SchemaChange {
   readonly errors: readonly InputError[];
 }
 
-/** Changes that the server has worked out and not made. */
+/** Changes that the server has computed but not applied. */
 export interface Proposal {
   readonly items: readonly ChangesetItem[];
   readonly preview: readonly Preview[];
@@ -34,17 +34,23 @@ export interface MaySayYes extends Agreement {
 interface Wanted {
   readonly title: string;
   readonly proposal: Proposal;
-  /** It may change more than the caller has in mind, so it needs `--yes`. */
+  /** The change may affect more than the user expects, so it requires `--yes`. */
   readonly needsYes: boolean;
-  /** Showing them is what the command is for, so it has not failed without `--yes`. */
+  /** Previewing is the command's default mode, so a missing `--yes` is not a failure. */
   readonly isForShow?: true;
-  /** What it means that there are none. */
+  /** The message to print if there are no changes. */
   readonly nothing: string;
 }
 
+/** The server's approval error advises API callers. `cg` prints its own hint, which names the flags. */
+const withoutApprovalErrors = (item: Preview): Preview => ({
+  ...item,
+  errors: item.errors.filter((error) => !isOfApproval(error)),
+});
+
 const isRefused = ({ errors }: Preview): boolean => errors.some((error) => !isOfApproval(error));
 
-/** Shows the changes, and makes those that can be made, or leaves a request for them. */
+/** Previews the changes, then applies the valid ones or opens a change request for them. */
 export async function makeProposed(
   context: Pick<Context, 'api' | 'out' | 'target'>,
   options: MaySayYes,
@@ -55,13 +61,13 @@ export async function makeProposed(
   const { note, emergency } = options;
   const placeOf = await placesOf(api, preview);
   const taken = items.filter((_item, at) => preview[at] !== undefined && !isRefused(preview[at]));
-  // A request shows its changes itself, when it is left.
+  // Opening a change request prints its changes, so do not print them twice.
   const isLeft = isForLater(options) && taken.length > 0;
-  if (!isLeft) out.differences(proposal, describeItems(preview, placeOf));
+  if (!isLeft) out.differences(proposal, describeItems(preview.map(withoutApprovalErrors), placeOf));
   if (items.length === 0) return out.tell(nothing);
-  const rest = hasMore ? ' There is more: the same command goes on with it.' : '';
+  const rest = hasMore ? ' More remain. Run the same command again to continue.' : '';
   if (needsYes && !options.yes && !isForLater(options)) {
-    const wayOn = `Nothing was changed yet. To change ${count(taken.length, 'config')}, add --yes.${rest}`;
+    const wayOn = `Nothing was changed. Add --yes to change ${count(taken.length, 'config')}.${approvalIn(preview)}${rest}`;
     if (!isForShow) stop('failed', wayOn);
     out.tell(wayOn);
   } else if (taken.length > 0) {
@@ -72,6 +78,6 @@ export async function makeProposed(
   }
   const refused = preview.filter(isRefused);
   if (refused.length === 0) return;
-  if (isLeft) out.tell(describeItems(refused, placeOf));
-  stop('differs', `${count(refused.length, 'config')} cannot be changed so, for the reasons above.`);
+  if (isLeft) out.tell(describeItems(refused.map(withoutApprovalErrors), placeOf));
+  stop('differs', `${count(refused.length, 'config')} could not be changed. See the errors above.`);
 }

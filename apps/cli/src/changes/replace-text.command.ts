@@ -10,17 +10,24 @@ interface Options extends MaySayYes {
 }
 
 export const replaceCommand = (): Command =>
-  takesAgreement(aCommand('replace', 'replace a text in the values of all configs; keys and names stay'))
-    .argument('<find>', 'exactly as it is written; a number only if it is all of the value')
-    .argument('<replacement>')
-    .option('--everywhere', 'in all projects and environments in which you have a role')
-    .option('--yes', 'do it; without this the differences are shown')
+  takesAgreement(
+    aCommand('replace', 'Find and replace a string in config values, leaving keys and field names unchanged', [
+      '# Preview the changes',
+      'cg replace db-old.internal db.internal',
+      '# Apply them in all your projects and environments',
+      'cg replace db-old.internal db.internal --everywhere --yes',
+    ]),
+  )
+    .argument('<find>', 'Literal string to find. A number only matches a whole value')
+    .argument('<replacement>', 'Replacement string')
+    .option('--everywhere', 'Search all projects and environments in which you have a role')
+    .option('--yes', 'Apply the changes instead of previewing them')
     .action(
       running(async (context, find: string, replace: string, options: Options) => {
         const projectIds = options.everywhere ? undefined : [(await context.chosenProject()).id];
         const proposal = await context.api.check<Proposal>('/v1/replacements', { find, replace, projectIds });
-        const title = `Replace ${shortText(find)} by ${shortText(replace)}`;
-        const nothing = `No value has ${shortText(find)}.`;
+        const title = `Replace ${shortText(find)} with ${shortText(replace)}`;
+        const nothing = `No value contains ${shortText(find)}.`;
         await makeProposed(context, options, { title, proposal, needsYes: true, isForShow: true, nothing });
       }),
     );

@@ -39,11 +39,14 @@ interface Options {
 }
 
 export const activityCommand = (): Command =>
-  aCommand('activity', 'list what was changed, newest first, also in the environments of the project')
-    .option('-n, --limit <n>', 'so many at most', wholeNumber, 20)
-    .option('--since <time>', 'not before: 2h, "yesterday 18:00" or 2026-12-24T18:00')
-    .option('--mine', 'only what you have changed')
-    .option('--everywhere', 'in all projects and environments in which you have a role')
+  aCommand('activity', 'List recent changes in a project and its environments', [
+    'cg activity --since 2h',
+    'cg activity --mine --everywhere --limit 5',
+  ])
+    .option('-n, --limit <n>', 'Maximum number of changes to list', wholeNumber, 20)
+    .option('--since <time>', 'Only changes since this time: 2h, "yesterday 18:00" or 2026-12-24T18:00')
+    .option('--mine', 'Only your own changes')
+    .option('--everywhere', 'Include all projects and environments in which you have a role')
     .action(
       running(async ({ api, out, chosenProject }, { limit, since, mine, everywhere }: Options) => {
         const query = {
@@ -52,9 +55,9 @@ export const activityCommand = (): Command =>
           actorId: mine && (await api.get<{ readonly id: string }>('/v1/auth/me')).id,
         };
         const changes = await newest(api, query, limit);
-        if (changes.length === 0) out.tell('Nothing was changed.');
+        if (changes.length === 0) out.tell('No changes found.');
         out.object(changes, changes.flatMap(describe));
-        if (changes.length > 0) out.tell('To undo one of them: cg undo NUMBER');
+        if (changes.length > 0) out.tell('To undo a change, run: cg undo NUMBER');
       }),
     );
 
@@ -79,13 +82,13 @@ const doneTo = { create: 'create ', update: '', rollback: '', delete: 'delete ' 
 function describe(change: Activity): readonly string[] {
   const { index, at, actorName, places, title, note, items, configs, hasMore, isUndone } = change;
   const why = [title, note].flatMap((text) => (text ? [text.replace(/\s+/g, ' ')] : []));
-  const more = hasMore ? [`… and more, ${count(configs, 'config')} in all`] : [];
+  const more = hasMore ? [`… and more (${count(configs, 'config')} in total)`] : [];
   const entry = [
     `${index}  ${at}  ${actorName ?? 'the server'}  ${places.map(placeOf).join(', ')}`,
     ...[...why, ...(isUndone ? ['(undone)'] : [])],
     ...items.flatMap(({ key, operation, changes }) => {
       const lines = changes.map((one) =>
-        one.isCut ? `${one.pointer} (a long value)` : describeChanges([one]).join(''),
+        one.isCut ? `${one.pointer} (value too long to show)` : describeChanges([one]).join(''),
       );
       return lines.length === 0
         ? [`${doneTo[operation]}${key}`]

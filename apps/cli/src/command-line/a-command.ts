@@ -1,35 +1,37 @@
 import { Command, InvalidArgumentError, Option } from 'commander';
 import { version } from '../../package.json';
+import type { Examples } from './examples';
+import { withExamples } from './examples';
 import { formats } from './formats';
 
-/** Options that every command takes, before or after its name. */
+/** Options that every command accepts, before or after its name. */
 const optionsOfAll = (): readonly Option[] => [
-  new Option('-o, --output <format>', 'how to print data').choices(formats),
-  new Option('-p, --project <name>', 'a project, or one of its environments as PROJECT/ENVIRONMENT (CG_PROJECT)'),
-  new Option('--profile <name>', 'which login to use (CG_PROFILE)'),
+  new Option('-o, --output <format>', 'Output format').choices(formats),
+  new Option('-p, --project <name>', 'Project name, or PROJECT/ENVIRONMENT (CG_PROJECT)'),
+  new Option('--profile <name>', 'Login profile to use (CG_PROFILE)'),
 ];
 
-/** `cg`, without its commands. */
+/** Creates the root command, without subcommands. */
 export function anEmptyProgram(): Command {
   const program = new Command('cg')
-    // Commands have a --version of their own.
-    .version(version, '-V', 'show the release')
+    // Only -V, because subcommands have their own --version option.
+    .version(version, '-V', 'Show the cg version')
     .exitOverride()
-    .helpOption('-h, --help', 'show this');
+    .helpOption('-h, --help', 'Show help for this command');
   for (const option of optionsOfAll()) program.addOption(option);
   return program;
 }
 
-export const aCommand = (name: string, summary: string): Command =>
-  new Command(name)
+export const aCommand = (name: string, summary: string, examples: Examples): Command =>
+  withExamples(new Command(name), examples)
     .description(summary)
     .exitOverride()
-    .helpOption('-h, --help', 'show this')
+    .helpOption('-h, --help', 'Show help for this command')
     .configureHelp({ showGlobalOptions: true })
-    .showHelpAfterError(`cg ${name} --help shows what it takes.`);
+    .showHelpAfterError(`Run \`cg ${name} --help\` for usage.`);
 
 export function wholeNumber(text: string): number {
-  if (!/^[1-9]\d{0,14}$/.test(text)) throw new InvalidArgumentError('It takes a whole number from 1.');
+  if (!/^[1-9]\d{0,14}$/.test(text)) throw new InvalidArgumentError('Expected a positive integer.');
   return Number(text);
 }
 
@@ -37,6 +39,6 @@ const unitsMs: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, 
 
 export function durationMs(text: string): number {
   const [, amount, unit = ''] = /^(\d{1,9})(ms|s|m|h)$/.exec(text) ?? [];
-  if (amount === undefined) throw new InvalidArgumentError('It takes a duration, such as 500ms, 60s or 5m.');
+  if (amount === undefined) throw new InvalidArgumentError('Expected a duration, such as 500ms, 60s or 5m.');
   return Number(amount) * (unitsMs[unit] ?? 1);
 }

@@ -7,6 +7,7 @@ import type { Project } from '../projects/find-project';
 import { findProject } from '../projects/find-project';
 import { pastMomentFrom } from '../requests/moment';
 import { aCommand } from './a-command';
+import { getExamples, isComment } from './examples';
 import type { Format } from './output';
 import { Output } from './output';
 import { Progress } from './progress';
@@ -20,7 +21,7 @@ interface Everywhere {
   readonly project?: string;
 }
 
-/** What every command gets. */
+/** The dependencies that are passed to every command. */
 export interface Context {
   readonly out: Output;
   readonly progress: Progress;
@@ -30,25 +31,29 @@ export interface Context {
   /** The value of `--project`. */
   readonly givenProject: string | undefined;
   /**
-   * ` -p shop --profile work`, as far as the caller gave them. Commands that messages propose end with it, or they could
-   * change another project.
+   * The `-p` and `--profile` flags that the user passed, such as ` -p shop --profile work`. Append them to any
+   * suggested command, or it could act on another project.
    */
   readonly target: string;
-  /** Requests to the server, with the login or token of the caller. Stops with `login-needed` when there is none. */
+  /** The API client, authenticated with the user's session or token. Fails with `login-needed` if there is neither. */
   readonly api: Api;
-  /** The project that `--project`, `CG_PROJECT` or the login names; without any, the only one that the caller sees. */
+  /**
+   * Resolves the project from `--project`, `CG_PROJECT` or the session. Falls back to the only project that the user
+   * can see.
+   */
   readonly chosenProject: () => Promise<Project>;
 }
 
-/** A command with commands of its own, such as `cg role give`. */
+/** Defines a command with subcommands, such as `cg role`. Its help shows the first example of each. */
 export function aGroup(name: string, summary: string, commands: readonly Command[]): Command {
-  const group = aCommand(name, summary);
+  const examples = commands.flatMap((command) => getExamples(command).find((line) => !isComment(line)) ?? []);
+  const group = aCommand(name, summary, examples).helpCommand('help [command]', 'Show help for a command');
   for (const command of commands)
-    group.addCommand(command.showHelpAfterError(`cg ${name} ${command.name()} --help shows what it takes.`));
+    group.addCommand(command.showHelpAfterError(`Run \`cg ${name} ${command.name()} --help\` for usage.`));
   return group;
 }
 
-/** Turns `work` into the action of a command. It gets the arguments, then the options, as commander passes them. */
+/** Wraps a command's action to pass it a `Context`, followed by commander's arguments and options. */
 export const running =
   <Given extends unknown[]>(work: (context: Context, ...given: Given) => Promise<void>) =>
   async (...given: [...Given, Command]): Promise<void> => {
@@ -79,11 +84,11 @@ export function contextOf({ output, profile: named, project }: Everywhere): Cont
   };
 }
 
-/** For commands that can show what was there at a moment. */
+/** The option for commands that support point-in-time reads. */
 export const asOfOption = (): Option =>
-  new Option('--as-of <time>', 'as it was then: 2h, "yesterday 18:00" or 2026-12-24T18:00').argParser((text: string) =>
+  new Option('--as-of <time>', 'Point in time: 2h, "yesterday 18:00" or 2026-12-24T18:00').argParser((text: string) =>
     pastMomentFrom(text, { option: '--as-of', now: new Date() }).toISOString(),
   );
 
-/** The reason for a change, which the history and the audit trail keep. */
-export const noteOption = (): Option => new Option('--note <text>', 'why: it is shown in the history');
+/** The reason for a change, which is stored in the history and the audit log. */
+export const noteOption = (): Option => new Option('--note <text>', 'Reason for the change, shown in the history');

@@ -1,2 +1,2 @@
-/** What `-o` takes. */
+/** The values of `--output`. */
 export const formats = ['table', 'json', 'yaml', 'env'] as const;

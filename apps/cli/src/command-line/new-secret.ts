@@ -3,36 +3,39 @@ import type { Output } from './output';
 import { exitCodes, stop } from './stopped';
 import { printMessage } from './terminal-text';
 
-/** A key, token or password that the server tells once, in its first answer. */
+/** A key, token or password that the server returns only once. */
 export interface NewSecret {
-  /** Undefined when that answer was lost, and a repeated request got another one. */
+  /** Undefined if the first response was lost: the response to a retry omits the secret. */
   readonly secret: string | undefined;
-  /** What it is: `the API key of shop`. */
+  /** A description for messages, such as `the API key of shop`. */
   readonly name: string;
-  /** What to do if nobody has seen it. */
+  /** How to recover if the secret is lost. */
   readonly otherwise: string;
 }
 
 let lost: string | undefined;
 
-/** Ends the command when its output cannot be written. A secret on its way there is named, because it is shown only once. */
+/** Exits when stdout cannot be written. If a secret was being printed, reports that it is lost. */
 export function endWithoutOutput(): void {
   process.stdout.on('error', (error: NodeJS.ErrnoException) => {
     // `head` and others close the pipe when they have read enough.
     if (error.code === 'EPIPE' && lost === undefined) process.exit();
-    const why = error.code === 'EPIPE' ? 'nobody reads it' : reasonOf(error);
-    printMessage([`The output cannot be written: ${why}.`, ...(lost === undefined ? [] : [lost])]);
+    const why = error.code === 'EPIPE' ? 'the pipe is closed' : reasonOf(error);
+    printMessage([`Cannot write the output: ${why}.`, ...(lost === undefined ? [] : [lost])]);
     process.exit(exitCodes.failed);
   });
 }
 
-/** Prints what was made, with its secret. Resolves when it has been written; otherwise the command ends and says what is lost. */
+/**
+ * Prints the created resource with its secret, and resolves once it is flushed. If that fails, the process exits and
+ * reports the lost secret.
+ */
 export async function showOnce(out: Output, made: object, { secret, name, otherwise }: NewSecret): Promise<void> {
   if (secret === undefined)
-    return stop('failed', `The answer with ${name} was lost on its way, and it is shown only once. ${otherwise}`);
-  lost = `So nobody has seen ${name}, which is shown only once. ${otherwise}`;
+    return stop('failed', `The response with ${name} was lost, and it cannot be shown again. ${otherwise}`);
+  lost = `This lost ${name}, which cannot be shown again. ${otherwise}`;
   out.object(made, secret);
-  // After a failure this never resolves: the error ends the process.
+  // On failure this never resolves: the stdout error handler exits the process.
   await new Promise<void>((resolve) => process.stdout.write('', (error) => void (error ?? resolve())));
   lost = undefined;
 }

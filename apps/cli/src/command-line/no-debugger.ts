@@ -1,8 +1,8 @@
 import { close, url } from 'node:inspector';
 
 /**
- * By default SIGUSR1 opens Node's debugger, through which any local user could read the process's secrets. A listener
- * replaces that default. A debugger that a signal opened while Node was booting is closed, unless `--inspect` asked for it.
+ * By default, SIGUSR1 opens Node's debugger, through which any local user could read the process's secrets. Installing
+ * a listener overrides that. Also closes a debugger that a signal opened during startup, unless `--inspect` was passed.
  */
 export function disableDebuggerSignal(): void {
   process.on('SIGUSR1', () => undefined);

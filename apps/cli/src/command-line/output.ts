@@ -18,38 +18,41 @@ import { printMessage, terminalText } from './terminal-text';
 
 export type Format = (typeof formats)[number];
 
-/** The columns of a table: the heading, and the cell for an item. */
+/** Maps each column heading to a function that returns an item's cell. */
 export type Columns<Item> = Readonly<Record<string, (item: Item) => string | number | null>>;
 
-/** Green for new, red for gone, yellow for changed, magenta for what needs somebody to look. */
+/**
+ * ANSI colors by diff marker: green for added, red for removed, yellow for changed, magenta for anything that needs
+ * attention.
+ */
 const colors: Readonly<Record<string, number>> = { '+': 32, '-': 31, '~': 33, '<': 36, '!': 35 };
 
 /** Writes data to stdout and everything else to stderr. */
 export class Output {
   constructor(readonly format: Format | undefined) {}
 
-  /** Prints data exactly as it is. Text for people goes through `print` or `tell`. */
+  /** Prints data verbatim. Use `print` or `message` for human-readable text. */
   raw(text: string): void {
     if (text !== '') process.stdout.write(text.endsWith('\n') ? text : `${text}\n`);
   }
 
-  /** Prints a result for people, on stdout. */
+  /** Prints a human-readable result to stdout. */
   print(lines: Lines): void {
     if (lines !== '') this.raw(terminalText(lines));
   }
 
-  /** A terminal gets C1 and bidirectional controls, which JSON allows in strings, as equivalent escapes. */
+  /** On a terminal, escapes the C1 and bidirectional control characters that JSON allows in strings. */
   json(text: string): void {
     if (process.stdout.isTTY === true) this.print(text.trimEnd().split('\n'));
     else this.raw(text);
   }
 
-  /** Prints a message for people, on stderr. */
+  /** Prints a message to stderr. */
   tell(lines: Lines): void {
     printMessage(lines);
   }
 
-  /** Prints a value in the format of `-o`, by default as indented JSON. */
+  /** Prints a value in the `--output` format, or as indented JSON by default. */
   value(value: JsonValue): void {
     const { format = 'json' } = this;
     if (format === 'yaml') this.raw(yamlText(value));
@@ -57,26 +60,26 @@ export class Output {
     else this.json(indentJson(jsonText(value)));
   }
 
-  /** Prints the members that `cg run` would pass as environment variables. */
+  /** Prints the fields that `cg run` would pass as environment variables. */
   #environment(value: JsonValue): void {
     const object = isJsonObject(value) ? value : {};
     const { texts, nested: others, misnamed } = environmentOf(object);
     const isSecret = (name: string): boolean => secretNamed(member(object, name)) !== undefined;
     const [secrets, nested] = [others.filter(isSecret), others.filter((name) => !isSecret(name))];
-    // Without a single usable member, `write` refuses the whole value and says why.
+    // If no field is usable, let `write` reject the whole value and report why.
     this.raw(envFile.write(Object.keys(texts).length === 0 ? value : texts));
-    if (secrets.length > 0) this.tell(`Left out, because they refer to secrets: ${secrets.join(', ')}.`);
-    if (nested.length > 0) this.tell(`Left out, because they are nested: ${nested.join(', ')}.`);
-    if (misnamed.length > 0) this.tell(`Left out, because no variable can have such a name: ${misnamed.join(', ')}.`);
+    if (secrets.length > 0) this.tell(`Skipped fields that are secret references: ${secrets.join(', ')}.`);
+    if (nested.length > 0) this.tell(`Skipped nested fields: ${nested.join(', ')}.`);
+    if (misnamed.length > 0) this.tell(`Skipped fields that are not valid variable names: ${misnamed.join(', ')}.`);
   }
 
-  /** Prints JSON with `-o json`, otherwise the text. */
+  /** Prints the text by default, or the object if `--output` selects a data format. */
   object(object: object, forPeople: Lines): void {
     if (this.format === undefined || this.format === 'table') this.print(forPeople);
     else this.value(object as JsonObject);
   }
 
-  /** The same for differences, whose lines begin with a mark and get its colour. */
+  /** Like `object`, but colors each line by its diff marker. */
   differences(object: object, marked: Lines): void {
     if (this.format !== undefined && this.format !== 'table') return this.value(object as JsonObject);
     // `hasColors` respects NO_COLOR and FORCE_COLOR.
@@ -87,21 +90,21 @@ export class Output {
   }
 
   list<Item extends object>(items: readonly Item[], columns: Columns<Item>): void {
-    if (this.format === 'env') stop('failed', '-o env shows the members of one config: cg get KEY -o env');
+    if (this.format === 'env') stop('failed', '-o env only works for a single config: cg get KEY -o env');
     if (this.format === 'json' || this.format === 'yaml') return this.value(items as unknown as readonly JsonValue[]);
     const rows = items.map((item) => Object.values(columns).map((cell) => String(cell(item) ?? '')));
     if (rows.length > 0) this.print(tableLines([Object.keys(columns), ...rows]));
   }
 }
 
-/** `1 config`, `2 configs`. */
+/** Pluralizes a count: `1 config`, `2 configs`. */
 export const count = (number: number, thing: string): string => `${number} ${thing}${number === 1 ? '' : 's'}`;
 
-/** A value on one line, shortened. */
+/** Formats a value on one line, truncated. */
 export const shortText = (value: JsonValue | undefined): string =>
   truncate(jsonText(value ?? null), maxLengthOf(value));
 
-/** Two values that are compared on one line, shortened around their difference. */
+/** Formats two values for a one-line comparison, truncated around their difference. */
 export const shortTexts = (
   left: JsonValue | undefined,
   right: JsonValue | undefined,

@@ -3,15 +3,15 @@ import { shellWord } from './shell-word';
 import { terminalText } from './terminal-text';
 
 it.each(['web#/port', "o'neil@example.com", '$(id) `id` "x"', '\\', '~', '*', '-x', ''])(
-  '%j is one word, which a shell takes as it is',
+  'quotes %j so that a shell reads it as one literal word',
   (text) => expect(execFileSync('sh', ['-c', `printf %s ${shellWord(text)}`, 'sh']).toString()).toBe(text),
 );
 
-it('keeps control characters through printing and pasting into bash', () => {
+it('preserves control characters when printed and pasted into bash', () => {
   const text = "two\nlines \x1b[2J o'neil \\n";
   expect(execFileSync('bash', ['-c', terminalText(`printf %s ${shellWord(text)}`)]).toString()).toBe(text);
 });
 
-it('leaves a plain word without quotes', () => {
+it('does not quote a plain word', () => {
   expect(shellWord('ada@example.com')).toBe('ada@example.com');
 });

@@ -1,6 +1,6 @@
 import { escapeControls } from './terminal-text';
 
-/** Quotes the text as one word of a command that people copy into a shell. */
+/** Quotes a string as one shell word, for commands that the user will copy and paste. */
 export function shellWord(text: string): string {
   if (/^[\w@%+:,./-]+$/.test(text)) return text;
   if (escapeControls(text) === text) return `'${text.replaceAll("'", `'\\''`)}'`;

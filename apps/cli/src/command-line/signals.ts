@@ -1,21 +1,21 @@
 import { constants } from 'node:os';
 
 const signals = ['SIGHUP', 'SIGINT', 'SIGQUIT', 'SIGTERM'] as const;
-/** These have a meaning only for a program that `cg` has started. */
+/** These only matter to a child process of `cg`. */
 const programSignals = ['SIGUSR1', 'SIGUSR2', 'SIGALRM', 'SIGWINCH'] as const;
 export const forwardedSignals = [...signals, ...programSignals] as const;
 
 export type Signal = (typeof forwardedSignals)[number];
 
-/** SIGHUP is not one of them, because many services reload on it. */
+/** Excludes SIGHUP, because many services reload on it. */
 export const isStopSignal = (signal: NodeJS.Signals): boolean => ['SIGINT', 'SIGQUIT', 'SIGTERM'].includes(signal);
 
 let handler: ((signal: Signal) => void) | undefined;
 let isChanging = false;
 
 /**
- * Ends a command between two turns of the event loop, so no file is left half-written. The process dies by the signal
- * itself, as shells expect: otherwise Ctrl-C would not end the loop of a script around it.
+ * Handles signals between event loop turns, so that no file is left half-written. The process then dies from the signal
+ * itself, as shells expect. Otherwise Ctrl-C would not break out of a loop in the calling script.
  */
 export function endBySignals(): void {
   for (const signal of signals) {
@@ -23,13 +23,15 @@ export function endBySignals(): void {
       if (handler) return handler(signal);
       if (isChanging) {
         const overProgress = process.stderr.isTTY ? '\r\x1b[K' : '';
-        process.stderr.write(`${overProgress}Ended before the server answered: the change may have been made.\n`);
+        process.stderr.write(
+          `${overProgress}Interrupted before the server responded. The change may have been applied.\n`,
+        );
       }
       dieBySignal(signal);
     };
     process.on(signal, listener);
   }
-  // A write that is too large fails, and says so. Unless somebody listens, the package that locks files ends the process.
+  // Let an oversized write fail with an error. Without a listener, the file locking package would exit the process.
   if (process.platform !== 'win32') process.on('SIGXFSZ', () => undefined);
 }
 
@@ -41,7 +43,7 @@ export function dieBySignal(signal: NodeJS.Signals): void {
   process.kill(process.pid, signal);
 }
 
-/** Passes signals to `handle` while `work` runs, instead of ending the command. */
+/** Passes signals to `handle` while `work` runs, instead of exiting. */
 export async function handlingSignals<T>(handle: (signal: Signal) => void, work: () => Promise<T>): Promise<T> {
   handler = handle;
   const listener = (signal: NodeJS.Signals): void => handle(signal as Signal);
@@ -54,7 +56,7 @@ export async function handlingSignals<T>(handle: (signal: Signal) => void, work:
   }
 }
 
-/** Whoever ends the command while `work` sends a change is told that the server may have it already. */
+/** Marks a write as in flight, so that an interrupt warns that the server may already have applied it. */
 export async function whileChanging<T>(work: () => Promise<T>): Promise<T> {
   isChanging = true;
   try {

@@ -1,10 +1,10 @@
 import type { Lines } from './terminal-text';
 import { toLines } from './terminal-text';
 
-/** The exit codes of all commands except `run`, which ends with that of its child. 130 is what shells use for Ctrl-C. */
+/** The exit codes of all commands except `run`, which exits with its child's code. Shells use 130 for Ctrl-C. */
 export const exitCodes = { differs: 1, failed: 2, 'login-needed': 4, interrupted: 130 } as const;
 
-/** Ends a command without success. The message says what is wrong and what to do. */
+/** Fails a command. The message should say what went wrong and what to do next. */
 export class Stopped extends Error {
   constructor(
     readonly why: keyof typeof exitCodes,

@@ -1,7 +1,7 @@
 import { tableLines } from './table';
 
-describe('a table', () => {
-  it('aligns its columns, each cell on one line', () => {
+describe('tableLines', () => {
+  it('aligns columns and keeps each cell on one line', () => {
     expect(
       tableLines([
         ['KEY', 'NOTE'],

@@ -1,8 +1,8 @@
 import { escapeControls } from './terminal-text';
 
-/** Columns are two spaces apart. The last one is not padded, so lines can be copied. */
+/** Separates columns with two spaces. The last column is not padded, so that lines can be copied cleanly. */
 export function tableLines(given: readonly (readonly string[])[]): readonly string[] {
-  // Escaping changes the length of a cell, so it comes before the columns are measured.
+  // Escape before measuring the columns, because escaping changes a cell's length.
   const rows = given.map((row) => row.map((cell) => escapeControls(cell.replace(/\s+/g, ' '))));
   const widths = (rows[0] ?? []).map((_, column) => Math.max(...rows.map((row) => (row[column] ?? '').length)));
   return rows.map((row) =>

@@ -13,7 +13,7 @@ export const escapeControls = (text: string): string =>
 
 export const toLines = (lines: Lines): readonly string[] => (typeof lines === 'string' ? [lines] : lines);
 
-/** Renders output for a terminal. Everything that `cg` prints for people goes through this function. */
+/** Renders output for a terminal. All human-readable output of `cg` goes through this function. */
 export const terminalText = (lines: Lines): string =>
   toLines(lines)
     .map((line) => `${escapeControls(line)}\n`)

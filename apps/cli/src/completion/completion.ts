@@ -2,12 +2,13 @@ import tab from '@bomb.sh/tab/commander';
 import type { Command } from 'commander';
 import type { Context } from '../command-line/command';
 import { contextOf } from '../command-line/command';
+import { withExamples } from '../command-line/examples';
 import { escapeControls } from '../command-line/terminal-text';
 import { listWaiting } from '../requests/find-request';
 import { shortId } from '../requests/request';
 
 interface Named {
-  /** Secrets have a name alone. */
+  /** Absent for secrets, which only have a name. */
   readonly id?: string;
   readonly name?: string;
   readonly key?: string;
@@ -24,11 +25,11 @@ const ofProject =
   async (context) =>
     listAt(context, `/v1/projects/${(await context.chosenProject()).id}/${kind}`);
 
-/** Shells insert the beginning of the id, and show the rest beside it. */
+/** Shells insert the short ID and show the title as its description. */
 const requests: List = async ({ api }) =>
   (await listWaiting(api)).map((request) => ({ id: shortId(request), url: `${request.title} (${request.state})` }));
 
-/** What the first argument of a command names. */
+/** The source of completions for each command's first argument. */
 const named: readonly (readonly [List, readonly string[]])[] = [
   [ofProject('configs'), ['get', 'set', 'edit', 'history', 'rollback', 'delete', 'watch', 'wait', 'run']],
   [(context) => listAt(context, '/v1/projects'), ['project rename', 'project new-key', 'project delete', 'protect']],
@@ -38,12 +39,20 @@ const named: readonly (readonly [List, readonly string[]])[] = [
   [ofProject('webhooks'), ['webhook new-secret', 'webhook delete']],
 ];
 
+const examples = [
+  '# Enable completion in the current bash session',
+  'source <(cg completion bash)',
+  'cg completion fish > ~/.config/fish/completions/cg.fish',
+];
+
 /**
- * `cg completion bash` prints a script, which calls `cg complete -- ...` for the possible next words. Names come from the
- * server.
+ * Adds `cg completion SHELL`, which prints a script that calls `cg complete -- ...` to get suggestions. Names are
+ * fetched from the server.
  */
 export async function addCompletion(program: Command, given: readonly string[]): Promise<void> {
   const completed = tab(program, { completionCommandName: 'completion' });
+  const scriptCommand = program.commands.find((command) => command.name() === 'completion');
+  if (scriptCommand) withExamples(scriptCommand, examples);
   const [asked, , first = '', second = ''] = given;
   if (asked !== 'complete') return;
   for (const command of [first, `${first} ${second}`]) {
@@ -52,7 +61,7 @@ export async function addCompletion(program: Command, given: readonly string[]):
     const found = await itemsOf(list);
     const suggest = (complete: (value: string, description: string) => void): void => {
       for (const { name = '', id = name, key = name, url = key } of found)
-        // Shells would take other names apart, at a space or a colon.
+        // Complete other names by ID, because shells would split them at a space or colon.
         if (/^[\w./@+-]+$/.test(url)) complete(url, '');
         else complete(escapeControls(id), escapeControls(url.replace(/\s+/g, ' ')));
     };
@@ -61,7 +70,7 @@ export async function addCompletion(program: Command, given: readonly string[]):
   }
 }
 
-/** None while the server cannot be asked: whoever presses Tab wants no message. */
+/** Returns no suggestions on any error, because tab completion must not print messages. */
 async function itemsOf(list: List): Promise<readonly Named[]> {
   try {
     return await list(contextOf({}));

@@ -19,14 +19,26 @@ interface ComparedConfig {
 }
 
 export const compareCommand = (): Command =>
-  aCommand('compare', 'show how a project differs from another one, or from itself earlier; exit code 1 when it does')
-    .argument('[other]', 'a project, an environment of this one, or PROJECT/ENVIRONMENT; by default the same one')
+  aCommand(
+    'compare',
+    'Compare a project with another one or with an earlier point in time. Exits with 1 if they differ',
+    [
+      '# Compare two environments',
+      'cg compare staging -p shop/production',
+      '# Show what has changed since yesterday evening',
+      'cg compare --as-of "yesterday 18:00"',
+    ],
+  )
+    .argument(
+      '[other]',
+      'Project, environment of the current project, or PROJECT/ENVIRONMENT; defaults to the current project',
+    )
     .addOption(asOfOption())
     .action(
       running(async (context, given: string | undefined, { asOf }: { readonly asOf?: string }) => {
         const { api, out, chosenProject } = context;
         if (given === undefined && asOf === undefined)
-          stop('failed', 'Name another project, or say since when: --as-of 2h');
+          stop('failed', 'Specify a project to compare with, or a point in time such as --as-of 2h');
         const right = await chosenProject();
         const other = given === undefined ? right : await findBeside(api, right, given);
         const left = asOf === undefined ? other.id : `${other.id}@${asOf}`;
@@ -34,7 +46,7 @@ export const compareCommand = (): Command =>
         if (differing.length > 0) process.exitCode = exitCodes.differs;
         else {
           const then = asOf === undefined ? '' : ` as of ${asOf}`;
-          out.tell(`${await describePlace(api, right)} has the same as ${await describePlace(api, other)}${then}.`);
+          out.tell(`${await describePlace(api, right)} is identical to ${await describePlace(api, other)}${then}.`);
         }
         if (differing.length > 0 || out.format === 'json')
           out.differences(differing, differing.flatMap(describeConfig));

@@ -3,7 +3,7 @@ import { placeFrom, valueIn, withValue } from './config-place';
 const content = { server: { port: 1, hosts: ['a'] }, 'a/b': { c: 2 } };
 const put = (place: string) => withValue(content, placeFrom(place), 3);
 
-it('puts a value into a config, and leaves the others as they are', () => {
+it('sets a value at a path and leaves the rest unchanged', () => {
   expect(put('app#/server/port')).toEqual({ ...content, server: { port: 3, hosts: ['a'] } });
   expect(put('app#/server/hosts/-')).toEqual({ ...content, server: { port: 1, hosts: ['a', 3] } });
   expect(put('app#/a~1b/c')).toEqual({ ...content, 'a/b': { c: 3 } });
@@ -11,14 +11,14 @@ it('puts a value into a config, and leaves the others as they are', () => {
 });
 
 it.each([
-  ['app#/server/tls/port', 'app has no /server/tls to put port into. Set all of #/server/tls first.'],
-  ['app#/server/hosts/2', 'app#/server/hosts has no item "2": it has 1, counted from 0.'],
-  ['app#/server/port/x', 'app#/server/port has a single value where "x" should be in it.'],
-  ['app#/a~1b/d/e', 'app has no /a~1b/d to put e into. Set all of #/a~1b/d first.'],
-  ['app#/a~2b', 'app#/a~2b is no JSON pointer: behind ~ stands 0 (for ~) or 1 (for a slash).'],
-  ['app#server', 'Behind # is a JSON pointer, which begins with a slash: app#/server'],
-])('says of %s where the mistake is', (place, message) => expect(() => put(place)).toThrow(message));
+  ['app#/server/tls/port', 'Cannot set port because app has no /server/tls. Set #/server/tls first.'],
+  ['app#/server/hosts/2', 'app#/server/hosts has no index "2". Its length is 1, and indexes start at 0.'],
+  ['app#/server/port/x', 'Cannot set "x" because app#/server/port is not an object or array.'],
+  ['app#/a~1b/d/e', 'Cannot set e because app has no /a~1b/d. Set #/a~1b/d first.'],
+  ['app#/a~2b', 'app#/a~2b is not a valid JSON Pointer. Escape ~ as ~0 and / as ~1.'],
+  ['app#server', 'The JSON Pointer after # must start with a slash: app#/server'],
+])('explains why %s cannot be set', (place, message) => expect(() => put(place)).toThrow(message));
 
-it('names a place without a value as people have to type it', () => {
-  expect(() => valueIn(content, placeFrom('app#/a~1b/x'))).toThrow('app has nothing at /a~1b/x.');
+it('reports a missing path in its escaped form', () => {
+  expect(() => valueIn(content, placeFrom('app#/a~1b/x'))).toThrow('app has no value at /a~1b/x.');
 });

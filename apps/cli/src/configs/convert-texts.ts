@@ -7,10 +7,10 @@ interface Verdict {
   readonly errors: readonly { readonly pointer: string; readonly keyword: string }[];
 }
 
-/** Where the values go: the whole content, or a part of it. */
+/** Where the values will be written: the whole content or a part of it. */
 export interface Target {
   readonly tokens: readonly string[];
-  /** The present value at this place. */
+  /** The current value at this path. */
   readonly held: JsonValue | undefined;
   readonly contentWith: (value: JsonValue) => JsonValue;
 }
@@ -21,8 +21,8 @@ const notText = /^(?:-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null
 const mostErrors = 100;
 
 /**
- * Finds the types of values from a .env file, which holds only texts. A value that the config already has keeps its type.
- * For the others the schema is asked, which says where it wants a number, true, false or null.
+ * Infers the types of values from a .env file, where everything is a string. A field that already exists keeps its
+ * type. For the others, validation errors show where the schema expects a number, boolean or null.
  */
 export async function convertTexts(
   api: Api,
@@ -38,7 +38,7 @@ export async function convertTexts(
     let found = 0;
     for (const { pointer, keyword } of errors) {
       const [, ...place] = tokensOf(pointer) ?? [];
-      // "-" in a pointer means the item after the last.
+      // In a pointer, "-" means the position after the last item.
       const isWithin = tokens.every((token, depth) => token === place[depth] || token === '-');
       const [name = '', ...deeper] = place.slice(tokens.length);
       const text = member(typed, name);
@@ -51,7 +51,7 @@ export async function convertTexts(
   }
 }
 
-/** The whole content as the target. */
+/** Targets the whole content. */
 export const wholeContent = (held: JsonValue | undefined): Target => ({
   ...{ tokens: [], held },
   contentWith: (value) => value,

@@ -13,9 +13,15 @@ interface Options extends Agreement {
 }
 
 export const deleteCommand = (): Command =>
-  takesAgreement(aCommand('delete', 'delete a config; its history stays, and rollback brings it back'))
-    .argument('<key>')
-    .option('--yes', 'do it')
+  takesAgreement(
+    aCommand('delete', 'Delete a config. Its history is kept, and cg rollback restores it', [
+      '# See which instances use the config',
+      'cg delete legacy-banner',
+      'cg delete legacy-banner --yes --note "No longer used"',
+    ]),
+  )
+    .argument('<key>', 'Config key')
+    .option('--yes', 'Confirm the deletion')
     .action(
       running(async (context, key: string, options: Options) => {
         const { api, out, chosenProject, target } = context;
@@ -24,15 +30,15 @@ export const deleteCommand = (): Command =>
         const place = await describePlace(api, project);
         const { version } = await requireConfig(api, project, requireKey(key));
         const path = pathOf(project, key);
-        // Others say yes to a request.
+        // A change request needs no --yes, because a reviewer confirms it.
         const yes = options.yes ?? (isForLater(options) || undefined);
-        await requireYes(api, { path, what: `${key} of ${place}, version ${version}`, kind: 'config', yes });
+        await requireYes(api, { path, what: `${key} (version ${version}) from ${place}`, kind: 'config', yes });
         const item = () => ({ projectId: project.id, key, operation: 'delete', expectedVersion: version }) as const;
         const isDone = await changeOneOrRequest(context, options, { title: `Delete ${key}`, note, item }, async () => {
           await api.change('DELETE', path, undefined, { expectedVersion: version, note, emergency });
           return true;
         });
         if (!isDone) return;
-        out.tell(`Deleted ${key} of ${place}. To bring it back: cg rollback ${key}${target}`);
+        out.tell(`Deleted ${key} from ${place}. To restore it, run: cg rollback ${key}${target}`);
       }),
     );

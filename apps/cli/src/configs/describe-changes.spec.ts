@@ -1,7 +1,7 @@
 import { terminalText } from '../command-line/terminal-text';
 import { changesBetween, describeChanges } from './describe-changes';
 
-it('shows names and values on a line each, and lets none of them reach the terminal as a command', () => {
+it('prints one line per change and escapes control characters in names and values', () => {
   const changes = changesBetween({ port: 1 }, { port: 2, '\u001b[2J\n': 'right\u202eleft' });
   expect(terminalText(describeChanges(changes))).toBe('/port 1 → 2\n/\\u001b[2J\\n + "right\\u202eleft"\n');
 });

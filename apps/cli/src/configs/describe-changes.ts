@@ -2,7 +2,10 @@ import { diffJson, jsonText } from '@config-guardian/values';
 import type { Change, JsonValue } from '@config-guardian/values';
 import { shortText, shortTexts } from '../command-line/output';
 
-/** One line per changed value: `/port 8080 → 9090`. With `isComplete`, only unchanged parts of a value are cut. */
+/**
+ * Formats one line per changed value: `/port 8080 → 9090`. With `isComplete`, only the unchanged parts of a value are
+ * truncated.
+ */
 export const describeChanges = (changes: readonly Change[], { isComplete = false } = {}): readonly string[] =>
   changes.map((change) => describeChange(change, isComplete));
 
@@ -28,7 +31,7 @@ export interface SchemaChange {
   readonly schema?: NamedSchema | null;
 }
 
-/** A line where the content is checked against something else than before. */
+/** Returns a line if the schema or its version has changed. */
 export function describeSchemas({ previousSchema: before, schema: after }: SchemaChange): readonly string[] {
   if (!before || !after || (before.id === after.id && before.version === after.version)) return [];
   const [old, now] = [before, after].map(({ name, version }) => `${name ?? 'deleted'} ${version}`);

@@ -29,16 +29,25 @@ import type { StoredConfig } from './stored-config';
 import { pathOf, requireConfig } from './stored-config';
 import { changesBetween, describeChanges } from './describe-changes';
 
-/** Why the text was refused, and where in it the mistake is. */
+/** Why the edited text was rejected, and on which line. */
 interface Reason {
   readonly message: string;
   readonly line?: number | undefined;
 }
 
 export const editCommand = (): Command =>
-  takesAgreement(aCommand('edit', 'change a config in your editor ($VISUAL or $EDITOR)'))
-    .argument('<key>')
-    .addHelpText('after', '\nWith -o yaml it is edited as YAML. What is refused comes back with the reasons in it.')
+  takesAgreement(
+    aCommand('edit', 'Edit a config in $VISUAL or $EDITOR', [
+      'cg edit checkout',
+      '# Edit as YAML, and open a change request',
+      'cg edit checkout -o yaml --request',
+    ]),
+  )
+    .argument('<key>', 'Config key')
+    .addHelpText(
+      'after',
+      '\nUse -o yaml to edit as YAML. If the content is invalid, the editor reopens with the errors at the top.',
+    )
     .action(
       running(async (context, key: string, options: Agreement) => {
         const { api, out, variables } = context;
@@ -50,7 +59,9 @@ export const editCommand = (): Command =>
         let body = fileFormats[extension].write(held.content);
         let reasons: readonly Reason[] = [];
         for (;;) {
-          const head = [`${key} of ${project.name}, version ${held.version}. Save and close to change it.`];
+          const head = [
+            `${key} in ${project.name}, version ${held.version}. Save and close the file to apply your changes.`,
+          ];
           const height = head.length + reasons.length;
           head.push(...reasons.map(({ message, line }) => (line ? `Line ${line + height}: ${message}` : message)));
           const shown = terminalText(head.map((line) => `${remark} ${line}`)) + body;
@@ -60,13 +71,14 @@ export const editCommand = (): Command =>
           if (code !== 0)
             stop(
               code === exitCodes.interrupted ? 'interrupted' : 'failed',
-              `${code === 127 ? 'There is no such editor: set EDITOR.' : 'The editor did not end well.'} Nothing was changed. Your text is in ${file}`,
+              `${code === 127 ? 'Editor not found. Set EDITOR.' : 'The editor exited with an error.'} Nothing ` +
+                `was changed. Your edits are saved in ${file}`,
             );
           const lines = text.split('\n');
           const first = lines.findIndex((line) => !line.startsWith(remark));
           const saved = lines.slice(Math.max(first, 0)).join('\n');
           if (saved === body && reasons.length > 0)
-            stop('differs', [...head.slice(1), `Nothing was changed. Your text is in ${file}`]);
+            stop('differs', [...head.slice(1), `Nothing was changed. Your edits are saved in ${file}`]);
           body = saved;
           const outcome = await trying(file, () => change(context, project, { held, extension, body, options }));
           if (outcome === 'done') return rmSync(join(file, '..'), { recursive: true });
@@ -96,7 +108,7 @@ async function change(context: Context, project: Project, { held, extension, bod
       );
       if (!changed) return;
       const made = changesBetween(now.content, content);
-      out.tell(hangingIndent([`${key} is at version ${changed.version}.`, ...describeChanges(made)]));
+      out.tell(hangingIndent([`Updated ${key} to version ${changed.version}.`, ...describeChanges(made)]));
       tellReplacedTexts(context, key, made);
       return await tellUnpromoted({ api, out }, project, [held.key]);
     } catch (error) {
@@ -107,35 +119,41 @@ async function change(context: Context, project: Project, { held, extension, bod
   }
 }
 
-/** Brings together what the author and somebody else have changed meanwhile. Stops when both have changed the same member. */
+/** Merges the user's edits with a concurrent change. Fails if both changed the same field. */
 function withChangesOf(now: StoredConfig, before: StoredConfig, edited: JsonValue): JsonValue {
   const { content = null, kept } = mergeDocuments(before.content, now.content, edited);
   if (kept.length === 0) return content;
   const places = kept.map(({ pointer }) => `${now.key}${pointer && `#${pointer}`}`).join(', ');
-  return stop('differs', `Nothing was changed: somebody else has changed ${places} too, in version ${now.version}.`);
+  return stop(
+    'differs',
+    `Nothing was changed: your edit conflicts with version ${now.version}, which also changed ${places}.`,
+  );
 }
 
 function temporaryFolder(): string {
   try {
     return mkdtempSync(join(tmpdir(), 'cg-edit-'));
   } catch (error) {
-    return stop('failed', `${tmpdir()} cannot be written: ${reasonOf(error as Error)}. Name another folder in TMPDIR.`);
+    return stop('failed', `Cannot write to ${tmpdir()}: ${reasonOf(error as Error)}. Set TMPDIR to another directory.`);
   }
 }
 
-/** What the author has written so far stays when the disk takes no more. */
+/** Replaces the file atomically, so that the user's edits survive a full disk. */
 function writeForEditor(file: string, text: string): void {
   try {
     replaceFile(file, text, 0o600);
   } catch (error) {
     const isBegun = existsSync(file);
     if (!isBegun) rmSync(join(file, '..'), { recursive: true });
-    const place = isBegun ? `Your text is in ${file}` : 'Name another folder in TMPDIR.';
+    const place = isBegun ? `Your edits are saved in ${file}` : 'Set TMPDIR to another directory.';
     stop('failed', `${(error as Error).message} Nothing was changed. ${place}`);
   }
 }
 
-/** Returns mistakes that the author can correct in the editor. After any other error, says where the text is. */
+/**
+ * Returns the errors that the user can fix in the editor. For any other error, prints the path of the edited file and
+ * rethrows.
+ */
 async function trying(file: string, work: () => Promise<void>): Promise<'done' | readonly Reason[]> {
   try {
     await work();
@@ -144,17 +162,17 @@ async function trying(file: string, work: () => Promise<void>): Promise<'done' |
     if (error instanceof Mistake) return toLines(error.lines).map((message) => ({ message, line: error.line }));
     if (error instanceof Refusal && error.isOfContent && error.code !== 'version-conflict')
       return error.lines.map((message) => ({ message }));
-    printMessage(`Your text is in ${file}`);
+    printMessage(`Your edits are saved in ${file}`);
     throw error;
   }
 }
 
-/** Resolves with the exit code of the editor. */
+/** Resolves with the editor's exit code. */
 async function openEditor(variables: NodeJS.ProcessEnv, file: string): Promise<number> {
   const editor = variables['VISUAL'] || variables['EDITOR'] || 'vi';
   // EDITOR may contain arguments: `code --wait`.
   const child = spawn('sh', ['-c', `${editor} "$1"`, 'cg', file], { stdio: 'inherit' });
-  // Ctrl-C is for the editor. The file with the text stays in any case.
+  // Ctrl-C is meant for the editor. The edited file is kept either way.
   const forwardSignal = (signal: Signal): void => void (signal === 'SIGTERM' && child.kill(signal));
   const [code, signal] = (await handlingSignals(forwardSignal, () => once(child, 'close'))) as Parameters<
     typeof shellCode

@@ -12,10 +12,15 @@ interface Options {
 }
 
 export const getCommand = (): Command =>
-  aCommand('get', 'print a config, or a value in it')
-    .argument('<key>', "a config, such as checkout, or a value in it: 'checkout#/port'")
-    .option('--raw', 'in one line as it is stored, and a text without its quotes')
-    .option('--version <n>', 'as it was in this version', wholeNumber)
+  aCommand('get', 'Print a config or one of its values', [
+    'cg get checkout',
+    "cg get 'checkout#/host' --raw",
+    'cg get checkout --version 3 -o yaml',
+    'cg get checkout --as-of "yesterday 18:00"',
+  ])
+    .argument('<key>', "Config key, such as checkout, or a path inside it, such as 'checkout#/port'")
+    .option('--raw', 'Print compact JSON, or a string without quotes')
+    .option('--version <n>', 'Print this version instead of the current one', wholeNumber)
     .addOption(asOfOption().conflicts('version'))
     .action(
       running(async ({ api, out, chosenProject }, target: string, { raw, version, asOf }: Options) => {

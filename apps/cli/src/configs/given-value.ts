@@ -11,41 +11,42 @@ import { reasonOf } from '../files/system-error';
 
 interface Given {
   readonly value: JsonValue;
-  /** From a .env file, in which every value is a text. */
+  /** True for a .env file, where every value is a string. */
   readonly isText: boolean;
 }
 
-/** Reads a value that is typed, or in a file. */
+/** Reads a value from an argument or a file. */
 export async function readValue(text: string | undefined, file: string | undefined): Promise<Given> {
-  if (file !== undefined && text !== undefined) stop('failed', 'There is a value and a file: give one of them.');
+  if (file !== undefined && text !== undefined) stop('failed', 'Specify either a value or a file, not both.');
   if (file === undefined)
-    return { value: valueFrom(text ?? stop('failed', 'Give a value, or a file with -f.')), isText: false };
+    return { value: valueFrom(text ?? stop('failed', 'Specify a value, or a file with -f.')), isText: false };
   try {
     const bytes = file === '-' ? await buffer(process.stdin) : readFileSync(file);
     const { text: read } = decodeFile(bytes);
     const extension = extensionOf(file, read);
     return { value: fileFormats[extension].read(read), isText: extension === 'env' };
   } catch (error) {
-    const name = file === '-' ? 'The piped text' : file;
+    const name = file === '-' ? 'standard input' : file;
     if (error instanceof Mistake)
       stop('differs', `${name}${error.line ? `, line ${error.line}` : ''}: ${error.message}`);
-    return stop('failed', `${name} cannot be read: ${reasonOf(error as Error)}.`);
+    return stop('failed', `Cannot read ${name}: ${reasonOf(error as Error)}.`);
   }
 }
 
-/** A short commit hash such as 72044e0, which JSON takes for the number 72044. Nobody writes a number so. */
+/** A short commit hash such as 72044e0, which JSON would parse as the number 72044. Treat it as a string. */
 const commitLikeNumber = /^(?=.{7,64}$)\d+e\d+$/;
 
-/** Shells remove quotes, so what is not JSON counts as a text. */
+/** Shells strip quotes, so anything that is not JSON is treated as a string. */
 function valueFrom(text: string): JsonValue {
-  if (text === '') stop('failed', `The value is empty. An empty text is written '""'.`);
+  if (text === '') stop('failed', 'The value is empty. For an empty string, use \'""\'.');
   if (commitLikeNumber.test(text)) return text;
   if (/^\s*[{["]/.test(text) || /^(?:-?\d[\d.eE+-]*|true|false|null)$/.test(text)) {
     try {
       return fileFormats.json.read(text);
     } catch (error) {
-      // 1.2.3 and 2026-01-31 look like numbers, but are texts.
-      if (error instanceof Mistake && /^\s*[{["]/.test(text)) stop('differs', `The value is no JSON: ${error.message}`);
+      // 1.2.3 and 2026-01-31 look like numbers, but are strings.
+      if (error instanceof Mistake && /^\s*[{["]/.test(text))
+        stop('differs', `The value is not valid JSON: ${error.message}`);
       if (!(error instanceof Mistake)) throw error;
     }
   }
@@ -53,10 +54,11 @@ function valueFrom(text: string): JsonValue {
   if (space !== undefined)
     stop(
       'failed',
-      `The value begins or ends with ${space}, a special space. Type it with a plain one, or as JSON if it is meant: '"..."'`,
+      `The value starts or ends with the special space character ${space}. Use a regular space, or pass a JSON ` +
+        'string to keep it: \'"..."\'',
     );
   // Most languages treat a non-empty string as true, so "False" would switch a flag on.
   if (/^(?:true|false)$/i.test(text))
-    printMessage(`${text} is taken as the string "${text}". For a boolean, write ${text.toLowerCase()}.`);
+    printMessage(`${text} is treated as the string "${text}". For a boolean, use ${text.toLowerCase()}.`);
   return text;
 }

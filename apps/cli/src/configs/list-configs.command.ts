@@ -12,11 +12,16 @@ interface Options {
 }
 
 export const listCommand = (): Command =>
-  aCommand('list', 'list the configs of a project')
-    .argument('[prefix]', 'only keys that begin with this')
-    .option('-s, --search <text>', 'only configs with this text in the key or content')
+  aCommand('list', 'List the configs in a project', [
+    'cg list -p shop/production',
+    '# Find the configs that mention a host',
+    'cg list --search db.internal',
+    'cg list --deleted',
+  ])
+    .argument('[prefix]', 'Only keys that start with this prefix')
+    .option('-s, --search <text>', 'Only configs whose key or content contains this text')
     .addOption(asOfOption().conflicts('search'))
-    .addOption(new Option('--deleted', 'those that you can bring back').conflicts(['search', 'asOf']))
+    .addOption(new Option('--deleted', 'List deleted configs that can be restored').conflicts(['search', 'asOf']))
     .action(
       running(async (context, prefix: string | undefined, options: Options) => {
         const { api, out, chosenProject } = context;
@@ -25,7 +30,9 @@ export const listCommand = (): Command =>
         if (deleted) return listDeleted(context, { id, name }, prefix);
         const items = await api.list<ConfigItem>(`/v1/projects/${id}/configs`, { prefix, q, at });
         if (items.length === 0)
-          out.tell(`${name} ${at ? 'had' : 'has'} no configs${prefix || q ? ' like that' : ''}${at ? ' then' : ''}.`);
+          out.tell(
+            `${name} ${at ? 'had' : 'has'} no ${prefix || q ? 'matching ' : ''}configs${at ? ' at that time' : ''}.`,
+          );
         out.list(items, {
           KEY: ({ key }) => key,
           VERSION: ({ version }) => version,
@@ -41,12 +48,12 @@ async function listDeleted(
   prefix: string | undefined,
 ): Promise<void> {
   const items = await api.list<ConfigItem>(`/v1/projects/${id}/configs`, { prefix, deleted: true });
-  if (items.length === 0) out.tell(`No config${prefix ? ' like that' : ''} was deleted in ${name}.`);
+  if (items.length === 0) out.tell(`${name} has no ${prefix ? 'matching ' : ''}deleted configs.`);
   out.list(items, {
     KEY: ({ key }) => key,
     VERSION: ({ version }) => version,
     DELETED: ({ deletedAt = null }) => deletedAt,
     BY: ({ deletedByName = null }) => deletedByName,
   });
-  if (items.length > 0) out.tell(`To bring one back: cg rollback KEY${target}`);
+  if (items.length > 0) out.tell(`To restore a config, run: cg rollback KEY${target}`);
 }

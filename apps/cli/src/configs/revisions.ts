@@ -14,17 +14,17 @@ export interface Revision {
   readonly schemaName?: string | null;
   readonly schemaVersion: number;
   readonly note: string | null;
-  /** Only if it was asked for. Null for a deletion. */
+  /** Present only if requested. Null for a deletion. */
   readonly content?: JsonValue;
 }
 
 interface Wanted {
-  /** How many to ask for at a time. */
+  /** The page size. */
   readonly page?: number;
   readonly content: boolean;
 }
 
-/** All versions of a config, the newest first, also after its deletion. None if there never was such a config. */
+/** Yields all versions of a config, newest first, even if it is deleted. Yields nothing if it never existed. */
 export async function* revisionsOf(
   api: Api,
   project: Pick<Project, 'id'>,

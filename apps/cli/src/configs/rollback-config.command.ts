@@ -24,19 +24,36 @@ interface Options extends MaySayYes {
 }
 
 export const rollbackCommand = (): Command =>
-  takesAgreement(aCommand('rollback', 'bring back what a config was in an earlier version, or a deleted config'))
+  takesAgreement(
+    aCommand('rollback', 'Roll back to an earlier version or point in time, or restore a deleted config', [
+      '# Go back to the previous content, or restore a deleted config',
+      'cg rollback checkout',
+      '# Go back to version 3',
+      'cg rollback checkout 3',
+      '# Roll back the whole project to two hours ago',
+      'cg rollback --as-of 2h --yes',
+    ]),
+  )
     .alias('restore')
-    .argument('[key]', 'with --as-of, by default all configs of the project')
-    .argument('[version]', 'by default the last that differs from the current', wholeNumber)
-    .option('--with-schema', 'also the schema that it had then')
+    .argument('[key]', 'Config key. With --as-of, defaults to all configs in the project')
+    .argument(
+      '[version]',
+      'Version to roll back to; defaults to the latest one that differs from the current version',
+      wholeNumber,
+    )
+    .option('--with-schema', 'Also roll back to the schema of that version')
     .addOption(asOfOption().conflicts('withSchema'))
-    .option('--yes', 'with --as-of, also if this deletes configs or changes all of the project')
+    .option('--yes', 'Confirm an --as-of rollback that deletes configs or covers the whole project')
     .action(
       running(async (context, key: string | undefined, given: number | undefined, options: Options) => {
         if (options.asOf !== undefined && given !== undefined)
-          return stop('failed', 'Say a version or --as-of, not both.');
+          return stop('failed', 'Specify either a version or --as-of, not both.');
         if (options.asOf !== undefined) return bringBackMoment(context, key, options.asOf, options);
-        if (key === undefined) return stop('failed', 'Which config? cg rollback KEY, or --as-of TIME for all of them.');
+        if (key === undefined)
+          return stop(
+            'failed',
+            'Specify a config (cg rollback KEY), or use --as-of TIME to roll back the whole project.',
+          );
         const { api, out, chosenProject } = context;
         const { note, withSchema, emergency } = options;
         const project = await chosenProject();
@@ -45,11 +62,11 @@ export const rollbackCommand = (): Command =>
           const { version, content, schemaId } = await lastBeforeDeletion(api, project, key, given);
           const path = `/v1/projects/${project.id}/configs`;
           const item = () => ({ projectId: project.id, key, operation: 'create', schemaId, content }) as const;
-          const created = await changeOneOrRequest(context, options, { title: `Bring back ${key}`, note, item }, () =>
+          const created = await changeOneOrRequest(context, options, { title: `Restore ${key}`, note, item }, () =>
             api.change<StoredConfig>('POST', path, { key, schemaId, content, note, emergency }),
           );
           if (!created) return;
-          out.object(created, `${key} is there again, at version ${created.version}, as it was in ${version}.`);
+          out.object(created, `Restored ${key} from version ${version}. It is now at version ${created.version}.`);
           return tellUnpromoted({ api, out }, project, [key]);
         }
         const targetVersion = given ?? (await lastOther(api, project, held, withSchema));
@@ -59,30 +76,35 @@ export const rollbackCommand = (): Command =>
           const change = { projectId: project.id, key, operation: 'update', expectedVersion, content } as const;
           return withSchema ? { ...change, schemaId } : change;
         };
-        const title = `Bring back ${key} as it was in version ${targetVersion}`;
+        const title = `Roll back ${key} to version ${targetVersion}`;
         const changed = await changeOneOrRequest(context, options, { title, note, item }, () => {
           const body = { targetVersion, expectedVersion, note, withSchema, emergency };
           return api.change<StoredConfig>('POST', `${pathOf(project, key)}/rollback`, body);
         });
         if (!changed) return;
         const lines = describeChanges(changesBetween(held.content, changed.content)).map((line) => `  ${line}`);
-        out.object(changed, [`${key} is at version ${changed.version}, as it was in ${targetVersion}.`, ...lines]);
+        out.object(changed, [
+          `Rolled back ${key} to version ${targetVersion}. It is now at version ${changed.version}.`,
+          ...lines,
+        ]);
         await tellUnpromoted({ api, out }, project, [key]);
       }),
     );
 
-/** Whatever was done since: what was created goes, and what was deleted comes back. */
+/** Rolls back to a point in time: configs created since then are deleted, and deleted ones are restored. */
 async function bringBackMoment(context: Context, key: string | undefined, at: string, options: Options): Promise<void> {
   const { id, name } = await context.chosenProject();
   const keys = key === undefined ? undefined : [requireKey(key)];
   const proposal = await context.api.check<Proposal>(`/v1/projects/${id}/restorations`, { at, keys });
   const needsYes = key === undefined || proposal.items.some(({ operation }) => operation === 'delete');
-  const title = `Bring back ${key ?? name} as of ${at}`;
-  const nothing = `${key ?? name} is as it was then.`;
+  const title = `Roll back ${key ?? name} to ${at}`;
+  const nothing = `${key ?? name} has not changed since then.`;
   await makeProposed(context, options, { title, proposal, needsYes, nothing });
 }
 
-/** The last version that had something else. Some changes, such as most promotions, leave a config as it is. */
+/**
+ * Finds the latest version with different content. Some versions, such as most promotions, leave the content unchanged.
+ */
 async function lastOther(
   api: Api,
   project: Project,
@@ -94,7 +116,7 @@ async function lastOther(
     const hasOtherSchema = withSchema && revision.schemaId !== schemaId;
     if (hasOtherSchema || !isSameJsonValue(revision.content ?? null, content)) return revision.version;
   }
-  return stop('failed', `${key} never had another value: there is nothing to go back to.`);
+  return stop('failed', `Cannot roll back ${key}: it has never had a different value.`);
 }
 
 async function lastBeforeDeletion(
@@ -106,5 +128,5 @@ async function lastBeforeDeletion(
   for await (const revision of revisionsOf(api, project, key, { page: 20, content: true }))
     if (revision.operation !== 'delete' && (wanted === undefined || revision.version === wanted)) return revision;
   const what = wanted === undefined ? `a config "${key}"` : `a version ${wanted} of "${key}"`;
-  return stop('failed', `${project.name} never had ${what}. cg list shows what there is.`);
+  return stop('failed', `${project.name} has never had ${what}. Run \`cg list\` to see its configs.`);
 }

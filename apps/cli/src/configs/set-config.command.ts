@@ -26,13 +26,24 @@ interface Options extends Agreement {
 }
 
 export const setCommand = (): Command =>
-  takesAgreement(aCommand('set', 'change a config or a value in it, or create a config'))
-    .argument('<key>', "a config, such as checkout, or a value in it: 'checkout#/port'")
-    .argument('[value]', 'JSON; what does not look like JSON is a text')
-    .option('-f, --file <file>', 'read the value from a file: JSON, YAML or .env; - is a pipe')
-    .option('--secret <name>', 'in place of a value: the name of a secret, which only services get')
-    .option('--plain', 'put a text in the place of a secret, for everybody to read')
-    .option('--schema <name>', 'the schema that checks the config: to create one, or to give it another')
+  takesAgreement(
+    aCommand('set', 'Create or update a config, or set one of its values', [
+      '# Change one value',
+      "cg set 'checkout#/port' 9090",
+      '# Create a config from a file',
+      'cg set checkout -f checkout.yaml --schema service',
+      '# Reference a secret',
+      "cg set 'checkout#/password' --secret db-password",
+      '# Turn on a feature flag for two hours',
+      "cg set 'flags#/newCart' true --until +2h",
+    ]),
+  )
+    .argument('<key>', "Config key, such as checkout, or a path inside it, such as 'checkout#/port'")
+    .argument('[value]', 'JSON value. Anything that does not look like JSON is stored as a string')
+    .option('-f, --file <file>', 'Read the value from a JSON, YAML or .env file, or - for standard input')
+    .option('--secret <name>', 'Set the value to a reference to this secret, which is only resolved for services')
+    .option('--plain', 'Allow replacing a secret reference with plain text that all project members can read')
+    .option('--schema <name>', 'Schema of a new config, or a different schema for an existing one')
     .action(
       running(async (context, target: string, text: string | undefined, options: Options) => {
         const { api, out, chosenProject } = context;
@@ -51,11 +62,12 @@ export const setCommand = (): Command =>
           const isNew = place.tokens.length === 0;
           const deletion = isNew && schemaId ? undefined : await describeDeletion(api, project, key);
           if (deletion !== undefined) stop('failed', `${project.name} has no config "${key}". ${deletion}`);
-          if (!isNew) stop('failed', `${project.name} has no config "${key}", so nothing can be changed in it.`);
+          if (!isNew) stop('failed', `Cannot set a path because ${project.name} has no config "${key}".`);
           if (!schemaId)
             stop(
               'failed',
-              `${project.name} has no config "${key}". To create it, say which schema checks it: --schema NAME. ${await listSchemas(api)}`,
+              `${project.name} has no config "${key}". To create it, specify its schema with --schema NAME. ` +
+                `${await listSchemas(api)}`,
             );
           const path = `/v1/projects/${project.id}/configs`;
           const item = () => ({ projectId: project.id, key, operation: 'create', schemaId, content: value }) as const;
@@ -63,7 +75,7 @@ export const setCommand = (): Command =>
             api.change<StoredConfig>('POST', path, { key, schemaId, content: value, note, emergency }),
           );
           if (!created) return;
-          out.object(created, `Created ${key} in version ${created.version}.`);
+          out.object(created, `Created ${key} at version ${created.version}.`);
           return tellUnpromoted({ api, out }, project, [key]);
         }
         const content = withValue(held.content, place, value);
@@ -72,7 +84,7 @@ export const setCommand = (): Command =>
         const isThere =
           !changesSchema && isSameJsonValue(held.content, content) && !(await isOnlyNaming(context, project, held));
         if (isThere) {
-          out.tell(`${key} has this value already, in version ${held.version}.`);
+          out.tell(`${key} already has this value (version ${held.version}).`);
           return out.object(held, '');
         }
         const changes = { content, expectedVersion: held.version, ...(changesSchema && { schemaId }) };
@@ -83,7 +95,7 @@ export const setCommand = (): Command =>
         if (!changed) return;
         const made = changesBetween(held.content, content);
         const lines = describeChanges(made).map((line) => `  ${line}`);
-        out.object(changed, [`${key} is at version ${changed.version}.`, ...lines]);
+        out.object(changed, [`Updated ${key} to version ${changed.version}.`, ...lines]);
         tellReplacedTexts(context, key, made);
         await tellUnpromoted({ api, out }, project, [key]);
       }),
@@ -91,7 +103,7 @@ export const setCommand = (): Command =>
 
 function readGiven(text: string | undefined, { file, secret }: Options): ReturnType<typeof readValue> {
   if (secret === undefined) return readValue(text, file);
-  if (text !== undefined || file !== undefined) stop('failed', 'There is a value and --secret: give one of them.');
+  if (text !== undefined || file !== undefined) stop('failed', 'Specify either a value or --secret, not both.');
   return Promise.resolve({ value: { $secret: secret }, isText: false });
 }
 

@@ -19,11 +19,15 @@ interface Compared extends SchemaChange {
 }
 
 export const historyCommand = (): Command =>
-  aCommand('history', 'list the versions of a config, the newest first, or compare two')
-    .argument('<key>')
-    .argument('[from]', 'compare this version with another', wholeNumber)
-    .argument('[to]', 'by default the current one', wholeNumber)
-    .option('-n, --limit <n>', 'so many at most', wholeNumber, 20)
+  aCommand('history', 'List the versions of a config, or compare two of them', [
+    'cg history checkout',
+    '# Compare versions 3 and 5',
+    'cg history checkout 3 5',
+  ])
+    .argument('<key>', 'Config key')
+    .argument('[from]', 'Version to compare from', wholeNumber)
+    .argument('[to]', 'Version to compare to; defaults to the current one', wholeNumber)
+    .option('-n, --limit <n>', 'Maximum number of versions to list', wholeNumber, 20)
     .action(
       running(async (context, key: string, from: number | undefined, to: number | undefined, { limit }: Options) => {
         if (from !== undefined) return compareVersions(context, requireKey(key), from, to);
@@ -38,7 +42,7 @@ export const historyCommand = (): Command =>
           if (items.length === limit) break;
         }
         if (items.length === 0)
-          stop('failed', `${project.name} never had a config "${key}". cg list shows what there is.`);
+          stop('failed', `${project.name} has never had a config "${key}". Run \`cg list\` to see its configs.`);
         out.list(items, {
           VERSION: ({ version }) => version,
           OPERATION: ({ operation }) => operation,
@@ -61,5 +65,5 @@ async function compareVersions(
   const compared = await api.get<Compared>(`${pathOf(project, key)}/diff`, { from, to });
   const lines = [...describeSchemas(compared), ...describeChanges(compared.changes)];
   out.object(compared, lines);
-  if (lines.length === 0) out.tell(`${key} is the same in versions ${from} and ${to}.`);
+  if (lines.length === 0) out.tell(`Versions ${from} and ${to} of ${key} are identical.`);
 }

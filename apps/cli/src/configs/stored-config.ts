@@ -12,9 +12,9 @@ export interface ConfigItem {
   readonly schemaId: string;
   readonly modIndex: number;
   readonly updatedAt: string;
-  /** Not of older nodes. */
+  /** Older nodes do not send it. */
   readonly updatedByName?: string | null;
-  /** Only in a list of deleted configs. */
+  /** Present only when listing deleted configs. */
   readonly deletedAt?: string;
   readonly deletedByName?: string | null;
 }
@@ -39,17 +39,18 @@ export async function requireConfig(api: Api, project: Project, key: string): Pr
   const found = await findConfig(api, project, key);
   if (found) return found;
   const deletion = await describeDeletion(api, project, key);
-  return stop('failed', `${project.name} has no config "${key}". ${deletion ?? 'cg list shows what there is.'}`);
+  return stop('failed', `${project.name} has no config "${key}". ${deletion ?? 'Run `cg list` to see its configs.'}`);
 }
 
-/** Who deleted a config, and how it comes back. Undefined if there never was one. */
+/** Describes who deleted a config and how to restore it. Returns undefined if it never existed. */
 export async function describeDeletion(api: Api, project: Project, key: string): Promise<string | undefined> {
   const query = { content: false, limit: 1 };
   try {
     const { items } = await api.get<{ items: readonly Deletion[] }>(`${pathOf(project, key)}/revisions`, query);
     const place = shellWord(await describePlace(api, project));
     return (
-      items[0] && `${items[0].createdByName ?? 'Somebody'} deleted it. To bring it back: cg rollback ${key} -p ${place}`
+      items[0] &&
+      `It was deleted by ${items[0].createdByName ?? 'an unknown user'}. To restore it, run: cg rollback ${key} -p ${place}`
     );
   } catch (error) {
     if (error instanceof Refusal && error.code === 'config-not-found') return undefined;
@@ -62,7 +63,7 @@ interface Deletion {
   readonly createdByName?: string | null;
 }
 
-/** Reads all configs of the project with their contents, or only these keys. Stops when one of them does not exist. */
+/** Reads the given configs with their content, or all configs if `keys` is empty. Fails if a key does not exist. */
 export async function readConfigs(
   api: Api,
   project: Project,

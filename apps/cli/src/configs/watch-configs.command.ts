@@ -14,15 +14,19 @@ import { changesBetween, describeChanges } from './describe-changes';
 interface Seen {
   readonly key: string;
   readonly version: number;
-  /** Left out when the config was deleted. */
+  /** Absent if the config was deleted. */
   readonly content?: JsonValue;
 }
 
 const pauseMs = 1_000;
 
 export const watchCommand = (): Command =>
-  aCommand('watch', 'print changes as they happen, until Ctrl-C')
-    .argument('[keys...]', 'only these configs')
+  aCommand('watch', 'Stream changes until interrupted', [
+    'cg watch',
+    '# Print one line of JSON per change',
+    'cg watch checkout flags -o json',
+  ])
+    .argument('[keys...]', 'Config keys to watch; defaults to all')
     .action(
       running(async ({ api, out, chosenProject }, keys: readonly string[]) => {
         keys.forEach(requireKey);
@@ -38,10 +42,10 @@ export const watchCommand = (): Command =>
               isAway = false;
             }
           } catch (error) {
-            // After a lost connection the next stream continues from the last event.
+            // After a lost connection, the next stream resumes from the last event.
             const isRefused = error instanceof Refusal && !error.isTemporary;
             if (isRefused) throw error;
-            if (error instanceof Unreachable && !isAway) out.tell(`${error.message} Trying again.`);
+            if (error instanceof Unreachable && !isAway) out.tell(`${error.message} Retrying.`);
             isAway = true;
           }
         }
@@ -62,13 +66,15 @@ class WatchedConfigs {
     else for (const seen of [parseStored(data)].flat() as unknown as readonly Seen[]) this.#printChange(seen);
   }
 
-  /** The first event has the present configs. A later one of this kind replaces everything that was seen before. */
+  /**
+   * Handles a snapshot. The first one sets the initial state; a later one replaces it, and the differences are printed.
+   */
   #begin(items: readonly Seen[]): void {
     const [now, before] = [new Map(items.map((seen) => [seen.key, seen])), this.#held];
     if (!before) {
       this.#held = now;
       for (const key of this.keys) if (!now.has(key)) this.out.tell(`${this.project} has no config "${key}" yet.`);
-      return this.out.tell(`Watching ${count(items.length, 'config')} of ${this.project}. Ctrl-C ends it.`);
+      return this.out.tell(`Watching ${count(items.length, 'config')} in ${this.project}. Press Ctrl-C to stop.`);
     }
     for (const seen of items) if (before.get(seen.key)?.version !== seen.version) this.#printChange(seen);
     for (const { key, version } of before.values()) if (!now.has(key)) this.#printChange({ key, version });
@@ -92,6 +98,6 @@ function describeDifference(before: JsonValue, content: JsonValue): string {
   const changes = describeChanges(changesBetween(before, content));
   if (changes.length > 0) return changes.join(', ');
   return secretPlaces(content).next().done
-    ? 'the same content'
-    : 'the same content; a secret in it may have a new value';
+    ? 'content unchanged'
+    : 'content unchanged; a referenced secret may have been rotated';
 }

@@ -10,16 +10,16 @@ export interface Deleted {
   readonly restorableUntil: string;
 }
 
-/** The deleted things of one kind. */
+/** Describes how to list the deleted resources of one type. */
 export interface DeletedKind<Item extends Deleted> {
-  /** Such as `schema`, which is also the group of its commands. */
+  /** The resource type, such as `schema`. It is also the name of its command group. */
   readonly noun: string;
-  /** Of the list in the API. */
+  /** The API path of the list. */
   readonly path: string;
   readonly nameOf: (item: Item) => string | Promise<string>;
 }
 
-/** All of them with their names. */
+/** Fetches all deleted resources with their names. */
 async function all<Item extends Deleted>(
   api: Api,
   { path, nameOf }: DeletedKind<Item>,
@@ -28,10 +28,10 @@ async function all<Item extends Deleted>(
   return new Map(await Promise.all(items.map(async (item) => [item, await nameOf(item)] as const)));
 }
 
-/** For `list --deleted`. */
+/** Implements `list --deleted`. */
 export async function listDeleted<Item extends Deleted>(api: Api, out: Output, kind: DeletedKind<Item>): Promise<void> {
   const items = await all(api, kind);
-  if (items.size === 0) out.tell(`There is no ${kind.noun} that you can bring back.`);
+  if (items.size === 0) out.tell(`No deleted ${kind.noun} can be restored.`);
   out.list([...items.keys()], {
     NAME: (item) => items.get(item) ?? null,
     DELETED: ({ deletedAt }) => deletedAt,
@@ -40,7 +40,7 @@ export async function listDeleted<Item extends Deleted>(api: Api, out: Output, k
   });
 }
 
-/** Finds one by its name or id. */
+/** Finds a deleted resource by name or ID. */
 export async function findDeleted<Item extends Deleted>(
   api: Api,
   given: string,
@@ -50,28 +50,29 @@ export async function findDeleted<Item extends Deleted>(
   const [only, other] = [...(await all(api, kind))].flatMap(([one, name]) =>
     [one.id, name].includes(given) ? one : [],
   );
-  if (!only) return stop('failed', `You can bring back no ${kind.noun} "${given}". ${list} shows them.`);
-  return other ? stop('failed', `Several were called ${given}. Name one by its id: ${list}`) : only;
+  if (!only)
+    return stop('failed', `No deleted ${kind.noun} "${given}" can be restored. To see those that can, run: ${list}`);
+  return other ? stop('failed', `Several deleted ${kind.noun}s are named ${given}. Specify one by ID: ${list}`) : only;
 }
 
-/** Brings something back, under another name or address if one is given. */
+/** Restores a resource, optionally under a new name or email address. */
 export async function restoreAs<Item>(
   api: Api,
   path: string,
   option: 'name' | 'email',
-  other: string | undefined,
+  newValue: string | undefined,
 ): Promise<Item> {
   try {
-    return await api.change<Item>('POST', `${path}/restore`, { [option]: other });
+    return await api.change<Item>('POST', `${path}/restore`, { [option]: newValue });
   } catch (error) {
     if (error instanceof Refusal && ['name-taken', 'email-taken'].includes(error.code))
-      stop('failed', `Another one has this ${option} now. To bring this one back, give it another: --${option} NEW`);
+      stop('failed', `That ${option} is now in use. To restore it under another one, add --${option} NEW`);
     throw error;
   }
 }
 
-/** After a deletion: how to undo it, if that is possible. */
+/** Describes how to undo a deletion, if that is possible. */
 export function describeReturn(preview: DeletionPreview | undefined, command: string): string {
   const until = preview?.restorableUntil;
-  return until ? ` Until ${until}, this brings it back: cg ${command}` : '';
+  return until ? ` To restore it before ${until}, run: cg ${command}` : '';
 }

@@ -4,7 +4,7 @@ import { count } from '../command-line/output';
 import { stop } from '../command-line/stopped';
 import { hangingIndent } from '../command-line/terminal-text';
 
-/** What a deletion would take away, as the server tells it. */
+/** The server's preview of what a deletion would remove. */
 export interface DeletionPreview {
   readonly name: string;
   readonly configs: number;
@@ -14,7 +14,7 @@ export interface DeletionPreview {
   readonly restorableUntil: string | null;
 }
 
-/** Undefined when the server cannot tell, because a node runs an older release. */
+/** Returns undefined if the node runs an older release that does not support previews. */
 export async function previewDeletion(api: Api, path: string): Promise<DeletionPreview | undefined> {
   try {
     return await api.previewDeletion<DeletionPreview | undefined>(path);
@@ -25,13 +25,13 @@ export async function previewDeletion(api: Api, path: string): Promise<DeletionP
   }
 }
 
-/** Processes use projects and configs, and only projects have configs. */
+/** Only projects and configs are used by instances, and only projects contain configs. */
 export type Kind = 'project' | 'config' | 'other';
 
-/** What goes beside the thing itself, and who uses it. */
+/** Describes what else is deleted with a resource, and how many instances use it. */
 export function describeUse(preview: DeletionPreview | undefined, kind: Kind): readonly string[] {
   if (kind === 'other') return [];
-  if (!preview) return ['This server cannot tell who uses it.'];
+  if (!preview) return ['This server cannot report usage.'];
   const { configs, environments, unreachableNodes = [] } = preview;
   const unasked = unreachableNodes.map(describeUnasked);
   if (kind === 'config')
@@ -39,7 +39,7 @@ export function describeUse(preview: DeletionPreview | undefined, kind: Kind): r
       `In use by ${describeProcesses(ownProcesses(preview))}.`,
       ...environments.map(
         ({ name, instances }) =>
-          `It stays in ${name}, in use by ${describeProcesses(instances)}, until the deletion is promoted.`,
+          `It remains in ${name}, in use by ${describeProcesses(instances)}, until the deletion is promoted.`,
       ),
       ...unasked,
     ];
@@ -51,7 +51,7 @@ export function describeUse(preview: DeletionPreview | undefined, kind: Kind): r
   ];
 }
 
-/** Those that read the project itself, and none of its environments. */
+/** Counts the instances that read the base project rather than one of its environments. */
 export const ownProcesses = ({
   instances,
   environments,
@@ -60,26 +60,29 @@ export const ownProcesses = ({
 
 /** A node that has just started does not know its clients yet. */
 export const describeUnasked = (node: string): string =>
-  `Perhaps more: ${node} cannot be asked who uses it, or has just started.`;
+  `There may be more: ${node} is unreachable or has just started.`;
 
 export const describeProcesses = (number: number): string =>
-  number === 0 ? 'no running process' : number === 1 ? '1 running process' : `${number} running processes`;
+  number === 0 ? 'no running instances' : number === 1 ? '1 running instance' : `${number} running instances`;
 
 interface Deletion {
   readonly path: string;
-  /** Such as `the project shop`. */
+  /** A description for messages, such as `the project shop`. */
   readonly what: string;
   readonly kind: Kind;
   readonly yes: true | undefined;
 }
 
-/** Stops unless the caller has said yes. In any case says what goes and who uses it. */
+/**
+ * Returns the preview if `--yes` was passed. Otherwise fails with a description of what would be deleted and what uses
+ * it.
+ */
 export async function requireYes(api: Api, { path, what, kind, yes }: Deletion): Promise<DeletionPreview | undefined> {
   const preview = await previewDeletion(api, path);
   if (!yes)
     stop(
       'failed',
-      hangingIndent([`This would delete ${what}.`, ...describeUse(preview, kind), 'To do it, add --yes.']),
+      hangingIndent([`This would delete ${what}.`, ...describeUse(preview, kind), 'Add --yes to confirm.']),
     );
   return preview;
 }

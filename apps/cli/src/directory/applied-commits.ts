@@ -9,10 +9,10 @@ export interface AppliedCommit {
   readonly version: number;
 }
 
-/** That the server takes. */
+/** The server's limit. */
 export const longestNote = 500;
 
-/** The note of a change that comes from a commit, which it names. */
+/** Builds a change note that records the commit. `commitIn` parses it. */
 export function noteOfCommit(commit: string, note: string | undefined): string {
   if (note === undefined || note === '') return `Commit ${commit}`;
   const whole = `${note} (commit ${commit})`;
@@ -23,19 +23,19 @@ export const commitIn = (note: string | null): string | undefined =>
   /(?:^C|\(c)ommit ([0-9a-f]{40}(?:[0-9a-f]{24})?)\)?$/.exec(note ?? '')?.[1];
 
 /**
- * Finds out from the history on the server which commit a config comes from. So a job that is repeated, or runs after
- * the job of a newer commit, reverts nothing.
+ * Uses the history on the server to find the commit that a config was applied from. This keeps a CI job from reverting
+ * anything when it is rerun, or runs after the job of a newer commit.
  */
 export class AppliedCommits {
   constructor(
     private readonly api: Api,
     private readonly project: Project,
     private readonly folder: GitFolder,
-    /** What to do when the server has something newer than this checkout. */
+    /** Called when the server has something newer than this checkout. */
     private readonly refuse: (why: string) => void = (why) => stop('differs', `Nothing was changed. ${why}`),
   ) {}
 
-  /** The last commit of this checkout's history that this config was applied from, and the version that it made. */
+  /** Returns the latest ancestor of HEAD that this config was applied from, and the version that it created. */
   async lastOf(key: string): Promise<AppliedCommit | undefined> {
     const { head, headTime } = this.folder;
     const revisions = revisionsOf(this.api, this.project, key, { page: 50, content: false });
@@ -47,14 +47,14 @@ export class AppliedCommits {
       const [there, here] = [commit.slice(0, 10), head.slice(0, 10)];
       if (isPart === false && (await this.folder.isPartOf(head, commit)))
         this.refuse(
-          `${key} was applied from commit ${there} already, which is newer than ${here}, checked out here. ` +
+          `${key} was already applied from commit ${there}, which is newer than the checked-out commit ${here}. ` +
             'Apply the newest commit instead.',
         );
-      // Without that commit only the times can tell.
+      // The commit is not available locally, so fall back to comparing timestamps.
       else if (isPart === undefined && Date.parse(createdAt) > headTime)
         this.refuse(
-          `${key} was applied from commit ${there} after ${here} was made, which is checked out here. This checkout ` +
-            'lacks the other, so nobody can tell which is newer: fetch the whole history (fetch-depth: 0).',
+          `${key} was applied from commit ${there} after the checked-out commit ${here} was created. Cannot tell ` +
+            'which is newer, because this checkout does not contain both. Fetch the full history (fetch-depth: 0).',
         );
     }
     return undefined;

@@ -31,12 +31,19 @@ interface Options extends Agreement {
 }
 
 export const applyCommand = (): Command =>
-  takesAgreement(aCommand('apply', 'bring what you changed in files to the server, all or nothing'))
-    .argument('<dir>', 'has a file for each config, as cg pull writes them', directoryName)
-    .argument('[keys...]', 'only these configs')
-    .option('--base <commit>', 'what the files were made from, in place of the last pull: for pipelines')
-    .option('--dry-run', 'change nothing: show the differences, and let the server check them')
-    .option('--prune', 'delete configs whose files were removed')
+  takesAgreement(
+    aCommand('apply', 'Apply changes in local files to the server atomically', [
+      'cg apply configs --dry-run',
+      'cg apply configs --note "Raise the checkout timeout"',
+      '# In CI: open a change request for the last commit',
+      'cg apply configs --base HEAD~1 --prune --request',
+    ]),
+  )
+    .argument('<dir>', 'Directory with one file per config, as written by cg pull', directoryName)
+    .argument('[keys...]', 'Config keys to apply; defaults to all')
+    .option('--base <commit>', 'Compare against this commit instead of the last pull, for CI pipelines')
+    .option('--dry-run', 'Show and validate the changes without applying them')
+    .option('--prune', 'Delete configs whose files were removed')
     .action(
       running(async (context, directory: string, keys: readonly string[], options: Options) => {
         const { api, out } = context;
@@ -56,7 +63,7 @@ export const applyCommand = (): Command =>
         for (const key of keysOfDeleted(wanted)) {
           const preview = await previewDeletion(api, pathOf(compared.project, key));
           const own = preview ? ownProcesses(preview) : 0;
-          if (own > 0) out.tell(`${key} goes from ${name}: in use by ${describeProcesses(own)}.`);
+          if (own > 0) out.tell(`${key} will be deleted from ${name}, but is in use by ${describeProcesses(own)}.`);
         }
         const steps = await convertSteps(api, wanted, schemas);
         const items = await itemsOf(api, id, steps, schemas);
@@ -72,7 +79,7 @@ export const applyCommand = (): Command =>
         if (dryRun) {
           const tried = await withPlaces(steps, context.target, () => sendChangeset(api, request));
           out.differences(differences, describeDifferences(differences));
-          return out.tell(`${name} would take this.${approvalIn(tried.items)}`);
+          return out.tell(`Dry run: the changes are valid for ${name}.${approvalIn(tried.items)}`);
         }
         if (isRequest && (await isAskedFor(context, merge, options))) return;
         const asked = async (): Promise<RequestDraft> => ({
@@ -89,9 +96,9 @@ export const applyCommand = (): Command =>
         out.differences(changeset, describeDifferences(differences));
         takeApplied(compared, steps, changeset, out);
         for (const { key, changes } of differences) tellReplacedTexts(context, key, changes);
-        out.tell(`Changed ${count(items.length, 'config')} of ${name}.`);
+        out.tell(`Changed ${count(items.length, 'config')} in ${name}.`);
         for (const key of keysOfDeleted(steps))
-          out.tell(`${key} is gone from ${name}. To bring it back: cg rollback ${key}${context.target}`);
+          out.tell(`Deleted ${key} from ${name}. To restore it, run: cg rollback ${key}${context.target}`);
         await tellUnpromoted(
           context,
           compared.project,
@@ -103,16 +110,20 @@ export const applyCommand = (): Command =>
 const keysOfDeleted = (steps: readonly Step[]): readonly string[] =>
   steps.flatMap((step) => (step.kind === 'delete' ? [step.stored.key] : []));
 
-/** The changes to send. */
+/** Returns the steps to send, and reports those that are skipped. */
 function stepsOf({ plan, server }: Compared, prune: boolean, out: Output): readonly Step[] {
   for (const key of plan.newer)
-    out.tell(`${key} was ${server.has(key) ? 'changed' : 'deleted'} on the server alone, and is left as it is.`);
+    out.tell(`Skipped ${key}: it was only ${server.has(key) ? 'changed' : 'deleted'} on the server.`);
   if (prune) return plan.steps;
-  for (const key of keysOfDeleted(plan.steps)) out.tell(`${key} has no file any more. --prune deletes it.`);
+  for (const key of keysOfDeleted(plan.steps))
+    out.tell(`The file for ${key} was removed. Use --prune to delete the config.`);
   return plan.steps.filter(({ kind }) => kind !== 'delete');
 }
 
-/** Otherwise the next run would take the change for that of somebody else, if this one is ended before it has the answer. */
+/**
+ * Records what is about to be sent. If this run is interrupted before the response, the next one would otherwise
+ * mistake the change for another user's.
+ */
 function noteSent({ notes, files }: Compared, steps: readonly Step[]): void {
   if (!notes) return;
   for (const step of steps) {
@@ -123,14 +134,14 @@ function noteSent({ notes, files }: Compared, steps: readonly Step[]): void {
   try {
     notes.save();
   } catch (error) {
-    // It is tried again with the answer, and told then.
+    // Saving is retried after the response, and any error is reported then.
     if (!isOfDisk(error)) throw error;
   }
 }
 
 /**
- * Records the new versions as the base of the next comparison. Files get what others had changed on the server, or the next
- * run would take it back.
+ * Records the new versions as the base of the next comparison. Also writes merged server changes to the files, or the
+ * next run would revert them.
  */
 function takeApplied({ plan, notes }: Compared, steps: readonly Step[], changeset: Changeset, out: Output): void {
   if (!notes || (steps.length === 0 && plan.same.every((stored) => notes.isStill(stored)))) return;
@@ -142,17 +153,17 @@ function takeApplied({ plan, notes }: Compared, steps: readonly Step[], changese
       continue;
     }
     const { key, value: content, path } = step.local;
-    const isWritten = unlessRefused(out, `${path} lacks what others changed in ${key}`, () => {
+    const isWritten = unlessRefused(out, `Could not merge the server's changes to ${key} into ${path}`, () => {
       if (step.kind !== 'update' || !step.isMerged) return;
       writeInto(step.local, content);
-      out.tell(`${path} has what others changed in ${key}, too.`);
+      out.tell(`Merged the server's changes to ${key} into ${path}.`);
     });
     if (isWritten) notes.note({ key, version: versions.get(key) ?? 0, content });
   }
-  unlessRefused(out, 'The next run cannot tell what the files come from', () => notes.save());
+  unlessRefused(out, 'Could not record the base versions for the next run', () => notes.save());
 }
 
-/** The server has the change already, so an error of a file is only reported and the command succeeds. */
+/** Reports a file error without failing the command, because the server has already applied the change. */
 function unlessRefused(out: Output, consequence: string, work: () => void): boolean {
   try {
     work();

@@ -8,12 +8,12 @@ import type { CommittedConfig, GitFolder } from './git-folder';
 import type { LocalConfig } from './local-configs';
 import type { Origins } from './plan';
 
-/** GitHub gives this as the previous commit of a new branch. */
+/** GitHub reports an all-zero hash as the previous commit of a new branch. */
 export const isNoCommit = (commit: string): boolean => /^0{40,64}$/.test(commit);
 
 /**
- * The contents of a directory in a commit, which the files of a later one were made from. So merges can be applied one after
- * the other, and a change that was made elsewhere is not overwritten.
+ * Uses the directory's contents at a base commit as the merge base. This lets CI apply merges one after another without
+ * overwriting changes that were made elsewhere.
  */
 export class CommitOrigins implements Origins {
   private constructor(
@@ -38,22 +38,26 @@ export class CommitOrigins implements Origins {
     stored: StoredConfig | undefined,
   ): Promise<JsonValue | undefined> {
     const before = valueOf(this.configs.get(key), local, stored);
-    // Nothing was changed since, so there is nothing to send.
+    // The file is unchanged since the base, so there is nothing to send.
     if (local ? before !== undefined && isSameJsonValue(before, local.value) : before === undefined) return before;
-    // An earlier run may have got further than the base, and somebody may have undone it on the server since.
+    // An earlier run may have applied a commit after the base, and that change may since have been undone on the
+    // server.
     const last = await this.applied.lastOf(key);
     if (last === undefined || (!isNoCommit(this.commit) && (await this.folder.isPartOf(last.commit, this.commit))))
       return before;
     return valueOf((await this.folder.configsAt(last.commit)).get(key), local, stored);
   }
 
-  /** The commits say whether a file is new. */
+  /** Always false, because the commits show whether a file is new. */
   async mayBeDeleted(): Promise<boolean> {
     return false;
   }
 }
 
-/** A .env file holds only texts, which mean what the other sides have there. */
+/**
+ * Returns a committed value. A .env file only holds strings, so its types are taken from the server's and the local
+ * value.
+ */
 export function valueOf(
   committed: CommittedConfig | undefined,
   local: LocalConfig | undefined,
@@ -63,28 +67,28 @@ export function valueOf(
   return withTypesOf(withTypesOf(committed.value, stored?.content ?? null), local?.value ?? null);
 }
 
-/** The hash of a commit that is part of the history of what is checked out. Stops for any other. */
+/** Resolves a revision to its hash. Fails unless it is an ancestor of HEAD. */
 async function commitFrom(folder: GitFolder, given: string): Promise<string> {
-  if (given === '' || given.startsWith('-')) stop('failed', '--base takes a commit, such as origin/main.');
+  if (given === '' || given.startsWith('-')) stop('failed', '--base must be a commit, such as origin/main.');
   const commit = await folder.hashOf(given);
   if (commit === undefined)
     return stop(
       'failed',
-      `git has no commit "${given}" here. A checkout may be without history: fetch it (fetch-depth: 0).`,
+      `Commit "${given}" was not found. If this is a shallow clone, fetch the full history (fetch-depth: 0).`,
     );
   if (await folder.isPartOf(commit, folder.head)) return commit;
   const [base, here] = [`${given} (${commit.slice(0, 10)})`, folder.head.slice(0, 10)];
   if (await folder.isPartOf(folder.head, commit))
     stop(
       'failed',
-      `Nothing was changed. Checked out is ${here}, which is older than the base ${base}: this would take back what came ` +
-        'since. Check out the newest commit, or run its job again.',
+      `Nothing was changed. The checked-out commit ${here} is older than the base ${base}, so applying it would ` +
+        'revert later changes. Check out the newest commit, or rerun its job.',
     );
   return stop(
     'failed',
-    `Nothing was changed. The base ${base} is no part of the history of ${here}, which is checked out. ` +
+    `Nothing was changed. The base ${base} is not an ancestor of the checked-out commit ${here}. ` +
       ((await folder.isShallow())
-        ? 'This checkout has only a part of the history: fetch the whole (fetch-depth: 0).'
-        : `Name the commit where both parted: --base "$(git merge-base ${given} HEAD)"`),
+        ? 'This is a shallow clone. Fetch the full history (fetch-depth: 0).'
+        : `Use their merge base: --base "$(git merge-base ${given} HEAD)"`),
   );
 }

@@ -24,14 +24,14 @@ import { PulledVersions } from './pulled-versions';
 
 export interface Compared {
   readonly project: Project;
-  /** For the commands that messages propose. */
+  /** The flags to append to suggested commands. */
   readonly target: string;
   readonly plan: Plan;
   readonly files: ReadonlyMap<string, LocalConfig>;
   readonly server: ReadonlyMap<string, StoredConfig>;
   /** Undefined when the base is a commit. */
   readonly notes: PulledVersions | undefined;
-  /** The checkout that the files are in, or why there is none. */
+  /** The git checkout that contains the files, or the reason why there is none. */
   readonly folder: GitFolder | string;
   /** Undefined when the base is the last pull. */
   readonly merge: Merge | undefined;
@@ -39,17 +39,17 @@ export interface Compared {
 
 export interface ComparisonOptions {
   readonly keys?: readonly string[];
-  /** A commit that the files were made from. */
+  /** The commit that the files are based on. */
   readonly base?: string | undefined;
-  /** Nothing is going to be changed, so it is enough to tell when the server has something newer. */
+  /** In a dry run, a stale checkout is only a warning. */
   readonly isTrial?: boolean;
-  /** The changes are left as a request, with those of earlier ones that nobody has published. */
+  /** The changes go into a change request, together with those of earlier unpublished ones. */
   readonly isRequest?: boolean;
-  /** Compare with what the server had then. */
+  /** Compare with the server at this point in time. */
   readonly asOf?: string | undefined;
 }
 
-/** Compares the files with the server, both with what they were at the last pull or in the given commit. */
+/** Runs a three-way comparison of the files and the server, based on the last pull or the given commit. */
 export async function compare(
   { api, chosenProject, out, target }: Pick<Context, 'api' | 'chosenProject' | 'out' | 'target'>,
   directory: string,
@@ -62,7 +62,7 @@ export async function compare(
   let origins: Origins;
   let merge: Merge | undefined;
   if (notes) origins = new PulledOrigins(api, project, folder, notes);
-  else if (typeof folder === 'string') stop('failed', `--base needs a checkout of git, and ${folder}`);
+  else if (typeof folder === 'string') stop('failed', `--base requires a git checkout, but ${folder}`);
   else {
     const refuse = isTrial ? (why: string): void => out.tell(why) : undefined;
     const earlier = isRequest && keys.length === 0 ? await findUnpublished(api, project, folder, refuse) : undefined;
@@ -82,19 +82,18 @@ export async function compare(
   );
   const known = [...origins.keys].filter(isWanted);
   const strange = keys.find((key) => !files.has(key) && !server.has(key) && !known.includes(key));
-  if (strange !== undefined)
-    stop('failed', `There is no config "${strange}", neither in ${project.name} nor in ${directory}.`);
+  if (strange !== undefined) stop('failed', `Config "${strange}" was not found in ${project.name} or in ${directory}.`);
   const plan = await planOf(wanted, server, known, origins);
   return { project, target, plan, files: wanted, server, notes, folder, merge };
 }
 
-/** A .env file holds only texts: where the config has a number that reads the same, the number is meant. */
+/** A .env file only holds strings. Where the stored config has a number with the same text, use the number. */
 const withStoredTypes = (local: LocalConfig, stored: StoredConfig | undefined): LocalConfig =>
   local.extension === 'env' && stored && isJsonObject(local.value)
     ? { ...local, value: withTypesOf(local.value, stored.content) }
     : local;
 
-/** Converts values from .env files to the types that the schema asks for. */
+/** Converts values from .env files to the types that the schema expects. */
 export async function convertSteps(api: Api, steps: readonly Step[], schemas: NamedSchemas): Promise<readonly Step[]> {
   const all: Step[] = [];
   for (const step of steps) {
@@ -105,7 +104,7 @@ export async function convertSteps(api: Api, steps: readonly Step[], schemas: Na
     const { local } = step;
     const stored = step.kind === 'update' ? step.stored : undefined;
     const schema = schemas.of(local.key);
-    // Without a known schema for a new config, its values stay texts.
+    // If a new config has no known schema, its values remain strings.
     const schemaId = stored?.schemaId ?? (schema === undefined ? undefined : await findSchema(api, schema));
     const value =
       schemaId === undefined
@@ -118,16 +117,18 @@ export async function convertSteps(api: Api, steps: readonly Step[], schemas: Na
 
 export interface Difference {
   readonly key: string;
-  /** What `cg apply` would do to the server. `newer`: only the server has changed, so the file is outdated. */
+  /**
+   * What `cg apply` would do on the server. `newer` means that only the server has changed, so the file is outdated.
+   */
   readonly state: 'new' | 'changed' | 'deleted' | 'newer' | 'conflict';
-  /** From what the server has to what the file has; `newer`: what the server has changed. */
+  /** The diff from the server to the file, or from the file to the server for `newer`. */
   readonly changes: readonly Change[];
 }
 
 const marks = { new: '+', changed: '~', deleted: '-', newer: '<', conflict: '!' } as const;
 const remarks: Readonly<Record<Difference['state'], string>> = {
-  ...{ new: '', changed: '', deleted: '  (no file any more)' },
-  newer: '  (changed on the server: cg pull)',
+  ...{ new: '', changed: '', deleted: '  (file removed)' },
+  newer: '  (changed on the server; run cg pull)',
   conflict: '  (changed on both sides, or never pulled)',
 };
 

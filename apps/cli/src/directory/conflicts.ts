@@ -6,35 +6,38 @@ import type { Compared } from './compare-directory';
 import type { Conflict } from './plan';
 import { replacedFilesOf } from './replaced-files';
 
-/** Stops when somebody else has changed the same, with what it is and the ways on. */
+/** Fails if there are conflicts, describing each one and how to resolve it. */
 export function requireNoConflict({ plan, notes, project, target }: Compared, directory: string, prune: boolean): void {
   // Without --prune, configs without a file are left alone, so they cannot conflict.
   const conflicts = plan.conflicts.filter(({ local }) => prune || local);
   if (conflicts.length === 0) return;
   const keys = conflicts.map(({ key }) => key).join(' ');
   const why = notes
-    ? `${project.name} has something else than at the last pull, or there was none.`
-    : `${project.name} has neither what the base has nor what the files have.`;
-  const place = notes ? '' : 'In a clone: ';
+    ? `changed in ${project.name} since the last pull, or never pulled.`
+    : `the content in ${project.name} matches neither the base nor the files.`;
+  const where = notes ? '' : 'in a local clone ';
   stop('differs', [
-    `Nothing was changed. ${keys.replaceAll(' ', ', ')}: ${why} cg diff shows it. ` +
-      `${place}cg pull ${directory} ${keys} --force${target} brings it, and keeps your text in ${replacedFilesOf(directory)}.`,
+    `Nothing was changed. Conflict in ${keys.replaceAll(' ', ', ')}: ${why} Run \`cg diff\` for details. To take ` +
+      `the server's version and keep a copy of yours in ${replacedFilesOf(directory)}, run${where}: cg pull ` +
+      `${directory} ${keys} --force${target}`,
     ...conflicts.flatMap((conflict) => describeConflict(conflict, target)),
-    ...(notes ? [] : ['Commit what you decide there. The next run goes on from it.']),
+    ...(notes ? [] : ['Then commit the resolution. The next run continues from that commit.']),
   ]);
 }
 
-/** What both sides have, and how to keep that of the file. */
+/** Describes both sides of a conflict, and how to keep the local one. */
 export function describeConflict({ key, local, stored, places }: Conflict, target: string): readonly string[] {
   if (!local)
     return [
-      `${key} has no file any more, but was changed on the server since. cg delete ${key} --yes${target} deletes it.`,
+      `The file for ${key} was removed, but the config has since changed on the server. To delete it anyway, ` +
+        `run: cg delete ${key} --yes${target}`,
     ];
   if (!stored)
     return [
-      `${key} was deleted on the server. To create it again: cg set ${key} -f ${local.path} --schema NAME${target}`,
+      `${key} was deleted on the server. To recreate it, run: cg set ${key} -f ${local.path} --schema NAME${target}`,
     ];
-  if (!places) return [`Nobody can tell which ${key} is newer. To keep yours: cg set ${key} -f ${local.path}${target}`];
+  if (!places)
+    return [`Cannot tell which version of ${key} is newer. To keep yours: cg set ${key} -f ${local.path}${target}`];
   return places.map(({ pointer, value, parentValue }) => {
     const [here, there] =
       value === undefined || parentValue === undefined
@@ -46,9 +49,9 @@ export function describeConflict({ key, local, stored, places }: Conflict, targe
       text === undefined
         ? ''
         : ` To keep yours: cg set ${shellWord(place)} ${text.length > longest ? 'VALUE' : shellWord(text)}${target}`;
-    return `${place} is ${here} in the file, and ${there} on the server.${keep}`;
+    return `${place} is ${here} in the file, but ${there} on the server.${keep}`;
   });
 }
 
-/** A longer value is not worth a line that can be copied. */
+/** Longer values are not included in a suggested command. */
 const longest = 120;

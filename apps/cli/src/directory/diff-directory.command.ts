@@ -8,14 +8,18 @@ import { NamedSchemas } from './named-schemas';
 import { tellUnread, unreadFiles } from './unread-files';
 
 export const diffCommand = (): Command =>
-  aCommand('diff', 'show how files differ from what the server has; exit code 1 when they do')
-    .argument('<dir>', 'has a file for each config, as cg pull writes them', directoryName)
-    .argument('[keys...]', 'only these configs')
-    .option('--base <commit>', 'what the files were made from, in place of the last pull')
+  aCommand('diff', 'Compare local files with the server. Exits with 1 if they differ', [
+    'cg diff configs',
+    '# In CI: show what a branch would change',
+    'cg diff configs --base origin/main',
+  ])
+    .argument('<dir>', 'Directory with one file per config, as written by cg pull', directoryName)
+    .argument('[keys...]', 'Config keys to compare; defaults to all')
+    .option('--base <commit>', 'Compare against this commit instead of the last pull')
     .action(
       running(async (context, directory: string, keys: readonly string[], { base }: { readonly base?: string }) => {
         if (!existsSync(directory) && keys.length > 0 && keys.every((key) => /^\d+$/.test(key)))
-          stop('failed', `This compares files. To compare versions: cg history ${directory} ${keys.join(' ')}`);
+          stop('failed', `cg diff compares files. To compare versions, run: cg history ${directory} ${keys.join(' ')}`);
         const compared = await compare(context, directory, readDirectory(directory, keys), {
           keys,
           base,
@@ -25,7 +29,7 @@ export const diffCommand = (): Command =>
         const steps = await convertSteps(context.api, compared.plan.steps, new NamedSchemas(directory));
         const differences = differencesIn({ ...compared, plan: { ...compared.plan, steps } });
         if (differences.length > 0) process.exitCode = exitCodes.differs;
-        else context.out.tell(`Nothing differs from ${compared.project.name}.`);
+        else context.out.tell(`No differences from ${compared.project.name}.`);
         if (differences.length > 0 || context.out.format === 'json')
           context.out.differences(differences, describeDifferences(differences));
       }),

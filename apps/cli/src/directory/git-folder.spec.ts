@@ -12,7 +12,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(top, { recursive: true }));
 
-/** With no variables of git: where a hook runs these tests, they name the repository of the sources. */
+/** Runs git without inherited GIT_* variables, which point at this project's repository when a hook runs the tests. */
 const git = (...given: readonly string[]): string =>
   execFileSync('git', ['-c', 'user.name=Ada', '-c', 'user.email=ada@example.com', ...given], {
     cwd: top,
@@ -32,7 +32,7 @@ const opened = async (folder = 'configs'): Promise<GitFolder> => {
 const valuesAt = async (folder: GitFolder, hash: string): Promise<object> =>
   Object.fromEntries([...(await folder.configsAt(hash))].map(([key, { value }]) => [key, value]));
 
-it('reads the configs of a commit, and leaves out what is none or cannot be read', async () => {
+it('reads the configs of a commit, skipping other and unreadable files', async () => {
   write('shared.json', '{"port": 3}');
   write('configs/web.json', '{"port": 1}');
   write('configs/mail.env', 'port=2\n');
@@ -47,7 +47,7 @@ it('reads the configs of a commit, and leaves out what is none or cannot be read
   expect(await valuesAt(await opened(), hash)).toEqual(wanted);
 });
 
-it('finds the configs of a commit in which the folder had another name', async () => {
+it('finds the configs of a commit from before the directory was renamed', async () => {
   write('configs/web.json', '{"port": 1, "host": "example.com"}');
   write('configs/mail.json', '{"port": 2, "host": "mail.example.com"}');
   const before = commit();
@@ -57,7 +57,7 @@ it('finds the configs of a commit in which the folder had another name', async (
   expect(await valuesAt(await opened('settings'), before)).toMatchObject({ web: { port: 1 }, mail: { port: 2 } });
 });
 
-it('knows which commit is part of the history of another, and which one is not here', async () => {
+it('detects ancestors and unknown commits', async () => {
   write('configs/web.json', '1');
   const first = commit();
   write('configs/web.json', '2');
@@ -69,7 +69,7 @@ it('knows which commit is part of the history of another, and which one is not h
   expect(await folder.isPartOf('0123456789012345678901234567890123456789', second)).toBeUndefined();
 });
 
-it('names removed files that git ignores since, or that a sparse checkout lacks', async () => {
+it('lists missing files that are ignored or excluded by a sparse checkout', async () => {
   for (const name of ['gone.json', 'own.env', 'far.json', 'web.json']) write(`configs/${name}`, 'a=1');
   commit();
   git('rm', '--quiet', '--cached', 'configs/own.env', 'configs/gone.json');
@@ -81,7 +81,7 @@ it('names removed files that git ignores since, or that a sparse checkout lacks'
   expect([...(await (await opened()).filesElsewhere(names))].sort()).toEqual(['far.json', 'own.env']);
 });
 
-it('works in a hook of git, which has variables for the top of the work tree', async () => {
+it('works inside a git hook, where GIT_DIR is set', async () => {
   write('configs/web.json', '1');
   const hash = commit();
   const before = process.env['GIT_DIR'];
@@ -93,11 +93,11 @@ it('works in a hook of git, which has variables for the top of the work tree', a
   expect(await valuesAt(found, hash)).toEqual({ web: 1 });
 });
 
-it('says why there is no checkout', async () => {
-  expect(await GitFolder.open(join(top, 'configs'))).toMatch(/^git says: /);
+it('returns the reason if there is no checkout', async () => {
+  expect(await GitFolder.open(join(top, 'configs'))).toMatch(/^git failed: /);
 });
 
-it('names repository, branch and folder as every checkout does, and no password of a pipeline', async () => {
+it('identifies repository, branch and directory consistently across clones, without credentials', async () => {
   write('configs/web.json', '{"port": 1}');
   git('checkout', '--quiet', '-B', 'main');
   commit();
@@ -109,7 +109,7 @@ it('names repository, branch and folder as every checkout does, and no password 
   }
 });
 
-it('names those who changed the folder after a commit, with their co-authors', async () => {
+it('lists the authors and co-authors who changed the directory since a commit', async () => {
   write('configs/web.json', '{"port": 1}');
   const first = commit();
   write('readme.md', 'Not about configs.');

@@ -8,7 +8,7 @@ import { Mistake } from '../files/file-format';
 import { decodeFile } from '../files/file-text';
 import { configIn } from './local-configs';
 
-/** A config as a file of a commit has it. */
+/** A config as stored in a commit. */
 export interface CommittedConfig {
   readonly extension: Extension;
   readonly value: JsonValue;
@@ -20,71 +20,73 @@ interface Ended {
   readonly err: string;
 }
 
-/** Hooks of git run with a `GIT_DIR` for the top of the work tree. From any other folder, git takes that for the top. */
+/**
+ * Removes the variables that git sets for hooks. With `GIT_DIR` set, git would treat the current directory as the root
+ * of the work tree.
+ */
 function variables(): NodeJS.ProcessEnv {
   const { GIT_DIR: _directory, GIT_INDEX_FILE: _index, GIT_PREFIX: _prefix, ...others } = process.env;
   return others['GIT_WORK_TREE'] ? process.env : others;
 }
 
-/** Resolves with exit code 127 when there is no git. */
+/** Runs git. Resolves with exit code 127 if git is not installed. */
 const run = (directory: string, given: readonly string[], input = ''): Promise<Ended> =>
   new Promise((resolve) => {
     const options = { cwd: directory, env: variables(), encoding: 'buffer', maxBuffer: 1024 ** 3 } as const;
-    // Where a folder of this name cannot be, Node throws.
-    if (!existsSync(directory)) return resolve({ code: 128, out: Buffer.alloc(0), err: `${directory} is not there` });
+    // `execFile` throws synchronously for some invalid working directories.
+    if (!existsSync(directory)) return resolve({ code: 128, out: Buffer.alloc(0), err: `${directory} does not exist` });
     const child = execFile('git', given, options, (error, out, err) =>
       resolve({ code: error ? (typeof error.code === 'number' ? error.code : 127) : 0, out, err: err.toString() }),
     );
-    // git may end before it has read everything.
+    // git may exit before it has read all input.
     child.stdin?.on('error', () => undefined);
     child.stdin?.end(input);
   });
 
-/** A directory in a checkout of git, and what it was in the commits of that repository. */
+/** A directory inside a git checkout, with access to its contents at any commit. */
 export class GitFolder {
   readonly #read = new Map<string, Promise<ReadonlyMap<string, CommittedConfig>>>();
 
   private constructor(
     private readonly directory: string,
-    /** From the top of the repository; empty for the top itself. */
+    /** Relative to the repository root; empty for the root itself. */
     private readonly path: string,
-    /** The commit that is checked out. */
+    /** The checked-out commit. */
     readonly head: string,
-    /** Milliseconds since 1970. */
+    /** The commit time of `head`, as Unix time in milliseconds. */
     readonly headTime: number,
   ) {}
 
-  /** Returns why there is none: no git, no repository, or no commit yet. */
+  /** Returns a reason instead if git is not installed, or there is no repository or commit. */
   static async open(directory: string): Promise<GitFolder | string> {
     const [prefix, head] = await Promise.all([
       run(directory, ['rev-parse', '--show-prefix']),
       run(directory, ['show', '--no-patch', '--format=%H %ct', 'HEAD']),
     ]);
-    if (prefix.code === 127) return 'there is no git';
+    if (prefix.code === 127) return 'git is not installed';
     const [, hash, seconds] = /^(\w+) (\d+)\n$/.exec(head.out.toString()) ?? [];
-    if (hash === undefined) return `git says: ${(prefix.err || head.err).trim().replace(/\s+/g, ' ')}`;
+    if (hash === undefined) return `git failed: ${(prefix.err || head.err).trim().replace(/\s+/g, ' ')}`;
     const path = prefix.out.toString().replace(/\/?\n$/, '');
     return new GitFolder(directory, path, hash, Number(seconds) * 1_000);
   }
 
-  /** The hash of a commit that is given by any name; undefined if it is not here. */
+  /** Resolves a revision to a commit hash, or to undefined if it is not in this clone. */
   async hashOf(commit: string): Promise<string | undefined> {
     const { code, out } = await run(this.directory, ['rev-parse', '--verify', '--quiet', `${commit}^{commit}`]);
     return code === 0 ? out.toString().trim() : undefined;
   }
 
-  /** Whether one commit is part of the history of another, or the same. Undefined if one of them is not here. */
+  /** Whether `commit` is an ancestor of `later`, or the same commit. Undefined if either is not in this clone. */
   async isPartOf(commit: string, later: string): Promise<boolean | undefined> {
     const { code } = await run(this.directory, ['merge-base', '--is-ancestor', commit, later]);
     return code === 0 ? true : code === 1 ? false : undefined;
   }
 
-  /** Whether the history ends somewhere, as in a clone with `--depth`. */
   async isShallow(): Promise<boolean> {
     return (await run(this.directory, ['rev-parse', '--is-shallow-repository'])).out.toString().trim() === 'true';
   }
 
-  /** Repository, branch and folder, as every checkout of the same has them. */
+  /** Identifies the repository, branch and directory in a way that is the same for every clone. */
   async source(): Promise<string> {
     const [remote, top, head] = await Promise.all([
       run(this.directory, ['remote', 'get-url', 'origin']),
@@ -92,18 +94,18 @@ export class GitFolder {
       run(this.directory, ['symbolic-ref', '--quiet', '--short', 'HEAD']),
     ]);
     const address = (remote.out.toString() || top.out.toString()).trim();
-    // `https://name:token@example.com/shop/configs.git` and `git@example.com:shop/configs` are the same.
+    // Normalize, so that `https://name:token@example.com/shop/configs.git` equals `git@example.com:shop/configs`.
     const repository = address
       .replace(/^\w+:\/\/|\.git$/g, '')
       .replace(/^[^@/]*@/, '')
       .replace(':', '/');
     const { GITHUB_REF_NAME, CI_COMMIT_REF_NAME, BRANCH_NAME } = process.env;
-    // Some pipelines check out a commit without its branch.
+    // Some CI systems check out a detached HEAD.
     const branch = head.out.toString().trim() || GITHUB_REF_NAME || CI_COMMIT_REF_NAME || BRANCH_NAME || '';
     return [repository, branch, this.path].filter((part) => part !== '').join(' ');
   }
 
-  /** The e-mail addresses of those who changed this directory after a commit, or ever. */
+  /** Returns the email addresses of everyone who changed this directory after `commit`, or ever if it is undefined. */
   async authorsSince(commit: string | undefined): Promise<readonly string[]> {
     const range = commit === undefined ? this.head : `${commit}..${this.head}`;
     const format = '--format=<%aE>%n%(trailers:key=Co-authored-by,valueonly)';
@@ -113,7 +115,7 @@ export class GitFolder {
     ];
   }
 
-  /** The configs of this directory in a commit, by their keys. What cannot be read is left out: nobody can have applied it. */
+  /** Returns the directory's configs at a commit, by key. Skips unreadable files, which cannot have been applied. */
   configsAt(commit: string): Promise<ReadonlyMap<string, CommittedConfig>> {
     const known = this.#read.get(commit) ?? this.#configsAt(commit);
     this.#read.set(commit, known);
@@ -139,7 +141,7 @@ export class GitFolder {
     return configs;
   }
 
-  /** Undefined when the commit has no such folder. */
+  /** Returns undefined if the directory does not exist in the commit. */
   async #namesAt(commit: string, path: string): Promise<readonly string[] | undefined> {
     const { code, out } = await run(this.directory, [
       'ls-tree',
@@ -151,7 +153,7 @@ export class GitFolder {
     return code === 0 ? namesIn(out) : undefined;
   }
 
-  /** Where most of the configs lay before the folder was renamed. */
+  /** Finds the directory that held most of the configs before this one was renamed. */
   async #formerPath(commit: string): Promise<string> {
     const { out } = await run(this.directory, ['diff', '--name-status', '-z', '-M', '--diff-filter=R', commit, 'HEAD']);
     const [counts, words] = [new Map<string, number>(), out.toString().split('\0')];
@@ -163,8 +165,8 @@ export class GitFolder {
   }
 
   /**
-   * The files of this directory that commits leave out because git ignores them, or this checkout because it is sparse. Their
-   * configs still have them elsewhere.
+   * Returns the files that are missing only because git ignores them or the checkout is sparse. They may still exist
+   * elsewhere.
    */
   async filesElsewhere(names: readonly string[]): Promise<ReadonlySet<string>> {
     const options = ['--no-renames', '--diff-filter=D', '--name-only', '--relative', '-z', '--format='];
@@ -184,12 +186,12 @@ const namesIn = (out: Buffer): readonly string[] =>
     .split('\0')
     .filter((name) => name !== '');
 
-/** What `git cat-file --batch` prints for each object; undefined for what is no file. */
+/** Parses the output of `git cat-file --batch`. Yields undefined for objects that are not files. */
 function* blobsIn(out: Buffer): Generator<Buffer | undefined> {
   for (let at = 0; at < out.length;) {
     const end = out.indexOf('\n', at);
     const header = out.toString('utf8', at, end);
-    // `HASH blob SIZE`. A link that leads nowhere is `dangling SIZE`, and what is missing has no size.
+    // The header is `HASH blob SIZE`, or `dangling SIZE` for a broken symlink. A missing object has no size.
     const size = / (\d+)$/.exec(header)?.[1];
     at = end + 1 + (size === undefined ? 0 : Number(size) + 1);
     yield / blob \d+$/.test(header) ? out.subarray(end + 1, at - 1) : undefined;

@@ -6,6 +6,6 @@ it.each([
   ['.schemas.yaml', undefined],
   ['README.md', undefined],
   ['web.json.orig', undefined],
-])('the file %s is the config %j', (name, config) => {
+])('maps the file name %s to %j', (name, config) => {
   expect(configIn(name)).toEqual(config);
 });

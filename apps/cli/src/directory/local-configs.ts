@@ -11,7 +11,7 @@ import { Mistake } from '../files/file-format';
 import { replaceFile } from '../files/replace-file';
 import { reasonOf } from '../files/system-error';
 
-/** A config in a file, whose name is its key. */
+/** A config stored in a local file. The file name, without its extension, is the key. */
 export interface LocalConfig {
   readonly key: string;
   readonly path: string;
@@ -20,31 +20,31 @@ export interface LocalConfig {
   readonly value: JsonValue;
 }
 
-/** Refuses an empty name, which a shell passes for a variable that is not set. */
+/** Rejects an empty argument, which usually comes from an unset shell variable. */
 export function directoryName(given: string): string {
-  if (given === '') throw new InvalidArgumentError('It is empty: name a directory.');
+  if (given === '') throw new InvalidArgumentError('Expected a directory, but the argument is empty.');
   return given;
 }
 
 const fileName = /^([A-Za-z0-9][A-Za-z0-9._-]*)\.([A-Za-z]+)$/;
 
-/** The key and format that a file name stands for; undefined when it is not that of a config. */
+/** Parses a file name into a key and format. Returns undefined if it is not a config file. */
 export function configIn(name: string): { readonly key: string; readonly extension: Extension } | undefined {
   const [, key = '', ending = ''] = fileName.exec(name) ?? [];
   const extension = ending.toLowerCase();
   return isExtension(extension) ? { key, extension } : undefined;
 }
 
-/** A file that is named like a config but cannot be read as one. */
+/** A file that is named like a config but cannot be parsed. */
 export interface RefusedFile {
   readonly key: string;
   readonly path: string;
   readonly extension: Extension;
-  /** Begins with file and line. */
+  /** Starts with the file and line. */
   readonly message: string;
 }
 
-/** Reads all configs of the directory, or only these keys. Stops with a list of all mistakes in them. */
+/** Reads the given configs, or all configs in the directory if `keys` is empty. Fails with a list of all errors. */
 export function readDirectory(directory: string, keys: readonly string[]): ReadonlyMap<string, LocalConfig> {
   const { configs, refused } = readFiles(directory, keys);
   if (refused.length > 0)
@@ -67,7 +67,7 @@ export function readFiles(
     if (!found || (keys.length > 0 && !keys.includes(found.key)) || !statSync(path).isFile()) continue;
     const refuse = (message: string): void => void refused.push({ ...found, path, message });
     const other = configs.get(found.key);
-    if (other) refuse(`${path}: ${other.path} is the same config. Remove one of them.`);
+    if (other) refuse(`${path}: ${other.path} defines the same config. Remove one of them.`);
     try {
       const file = decodeFile(readFileSync(path));
       configs.set(found.key, { ...found, path, file, value: fileFormats[found.extension].read(file.text) });
@@ -79,7 +79,7 @@ export function readFiles(
   return { configs, refused };
 }
 
-/** Puts another content into the file. Comments, and all that did not change, stay. Throws `Mistake`. */
+/** Updates the file's content, preserving comments and unchanged parts. Throws if the format cannot represent it. */
 export function writeInto(
   { path, extension, file }: Pick<LocalConfig, 'path' | 'extension' | 'file'>,
   content: JsonValue,
@@ -92,8 +92,9 @@ function namesIn(directory: string): readonly string[] {
     return readdirSync(directory).sort();
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    if (code === 'ENOENT') stop('failed', `There is no directory "${directory}". cg pull ${directory} makes it.`);
-    if (code === 'ENOTDIR') stop('failed', `${directory} is no directory.`);
-    return stop('failed', `${directory} cannot be read: ${reasonOf(error as Error)}.`);
+    if (code === 'ENOENT')
+      stop('failed', `Directory "${directory}" does not exist. To create it, run: cg pull ${directory}`);
+    if (code === 'ENOTDIR') stop('failed', `${directory} is not a directory.`);
+    return stop('failed', `Cannot read ${directory}: ${reasonOf(error as Error)}.`);
   }
 }

@@ -13,14 +13,14 @@ import { commitIn, longestNote } from './applied-commits';
 import { isNoCommit } from './commit-origins';
 import type { GitFolder } from './git-folder';
 
-/** With this begin the titles of what `cg apply` sends. */
+/** The title prefix of changesets and change requests from `cg apply`. */
 export const titleOfApply = 'Apply ';
 
 const shortHash = 12;
 
 /**
- * The note of a request that a pipeline leaves. It names the commit after which the changes begin, because the next merge
- * brings them again if this request is never published.
+ * Builds the note of a change request opened by CI. It records the base commit, so that the next merge can include the
+ * same changes if this one is never published. `findUnpublished` parses it.
  */
 export function noteOfMerge({ base, folder: { head } }: Merge, note: string | undefined): string {
   const commits = `ince ${base.slice(0, shortHash)} (commit ${head})`;
@@ -28,15 +28,15 @@ export function noteOfMerge({ base, folder: { head } }: Merge, note: string | un
   return why === '' ? `S${commits}` : `${shorten(why, longestNote - commits.length - 3)}, s${commits}`;
 }
 
-/** What a pipeline applies: the commits after the base. */
+/** The commits that a CI run applies: everything after `base`. */
 export interface Merge {
   readonly folder: GitFolder;
   readonly base: string;
-  /** What an earlier run has asked for, and nobody has published. Only if this run leaves a request too. */
+  /** An unpublished change request from an earlier run. Set only if this run also opens one. */
   readonly earlier: EarlierRequest | undefined;
 }
 
-/** A request that an earlier run left, with the commit after which its changes begin. */
+/** A change request opened by an earlier run, with the commit range that it covers. */
 interface EarlierRequest {
   readonly request: WholeRequest;
   readonly base: string;
@@ -46,8 +46,8 @@ interface EarlierRequest {
 const mostRequests = 200;
 
 /**
- * The last request that a pipeline left for this folder, unless it was published. Whether it waits, was rejected or
- * withdrawn: its changes are still to be made.
+ * Finds the latest change request that CI opened for this directory, unless it was published. Whether it is pending,
+ * rejected or withdrawn, its changes still have to be applied.
  */
 export async function findUnpublished(
   api: Api,
@@ -60,7 +60,7 @@ export async function findUnpublished(
   for (const { id, title } of items) {
     if (!title.startsWith(titleOfApply)) continue;
     const request = await api.get<WholeRequest>(`/v1/requests/${id}`);
-    // Later events have the notes of those who edited, approved or rejected it.
+    // The first event has the original note. Later ones have the notes of editors and reviewers.
     const note = request.events[0]?.note ?? null;
     const [head, since] = [commitIn(note), /(?:^S|, s)ince ([0-9a-f]{12}) \(commit \w+\)$/.exec(note ?? '')?.[1]];
     if (head === undefined || since === undefined) continue;
@@ -69,8 +69,8 @@ export async function findUnpublished(
     if (!(await folder.isPartOf(head, folder.head))) {
       if (await folder.isPartOf(folder.head, head))
         refuse(
-          `Request ${shortId(request)} was left from commit ${head.slice(0, 10)} already, which is newer than ` +
-            `${folder.head.slice(0, 10)}, checked out here. Apply the newest commit instead.`,
+          `Change request ${shortId(request)} was already opened from commit ${head.slice(0, 10)}, which is ` +
+            `newer than the checked-out commit ${folder.head.slice(0, 10)}. Apply the newest commit instead.`,
         );
       continue;
     }
@@ -81,7 +81,7 @@ export async function findUnpublished(
 
 type MergeContext = Pick<Context, 'api' | 'out' | 'target'>;
 
-/** Whether the same job has left this request before. A new one would lose its approvals. */
+/** Reports whether the same commit already has a pending change request. Replacing it would discard its approvals. */
 export async function isAskedFor(
   { out }: MergeContext,
   merge: Merge | undefined,
@@ -91,40 +91,47 @@ export async function isAskedFor(
   if (!request || head !== merge?.folder.head || at !== undefined || until !== undefined) return false;
   if (request.isBehind || !['open', 'approved'].includes(request.state)) return false;
   showItems(out, request);
-  out.tell(`Request ${shortId(request)} asks for this already.`);
+  out.tell(`Change request ${shortId(request)} already contains these changes.`);
   return true;
 }
 
-/** When a later merge leaves nothing to change, nobody may publish what an earlier one has asked for. */
+/**
+ * Withdraws the change request of an earlier merge once a later merge leaves nothing to change, so that it cannot be
+ * published.
+ */
 export async function withdrawEarlier({ api, out }: MergeContext, merge: Merge | undefined): Promise<void> {
   const { request } = merge?.earlier ?? {};
   if (!request || request.state === 'withdrawn') return;
-  await api.change('POST', `/v1/requests/${request.id}/withdraw`, { note: 'A later merge leaves nothing to change.' });
-  out.tell(`Withdrew request ${shortId(request)}, which an earlier merge has left.`);
+  await api.change('POST', `/v1/requests/${request.id}/withdraw`, {
+    note: 'Superseded by a later merge that leaves nothing to change.',
+  });
+  out.tell(`Withdrew change request ${shortId(request)}, which was opened for an earlier merge.`);
 }
 
-/** Several folders of a repository may have configs of one project. */
+/**
+ * Checks that the change request is for this directory, because several directories may hold configs of one project.
+ */
 async function isOfFolder({ items }: WholeRequest, folder: GitFolder, base: string): Promise<boolean> {
   const now = await folder.configsAt(folder.head);
   const before = isNoCommit(base) ? now : await folder.configsAt(base);
   return items.some(({ key }) => now.has(key) || before.has(key));
 }
 
-/** As strict as the server, which refuses all of a request for an author such as `root@laptop`. */
+/** As strict as the server, which rejects the whole change request for an author such as `root@laptop`. */
 const address = /^(?!\.|.*\.[.@])[^\s@"(),:;<>[\]\\]{1,64}@(?:[a-z\d](?:[a-z\d-]*[a-z\d])?\.)+[a-z]{2,}$/i;
 const mostAuthors = 100;
 const longestSource = 200;
 
 const hashOf = (parts: readonly string[]): string => createHash('sha256').update(parts.join('\n')).digest('hex');
 
-/** Whose work a request brings, and where it is from: the next one from there takes its place. */
+/** Returns the authors and the source of a change request. A later one with the same source replaces it. */
 export async function originOf(
   { folder, merge }: { readonly folder: GitFolder | string; readonly merge: Merge | undefined },
   directory: string,
   keys: readonly string[],
 ): Promise<{ readonly authors?: readonly string[]; readonly source: string }> {
   if (!merge) {
-    // A person goes on in the same folder of the same machine, and on the same branch if there is one.
+    // Outside CI, the source is the machine, the directory and the branch, if any.
     const branch = typeof folder === 'string' ? '' : await folder.source();
     return { source: hashOf([hostname(), resolve(directory), branch, ...keys]) };
   }

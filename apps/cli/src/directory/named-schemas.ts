@@ -8,11 +8,11 @@ import { Mistake } from '../files/file-format';
 import { replaceFile } from '../files/replace-file';
 import { yamlFile } from '../files/yaml-file';
 
-/** Keys never begin with a dot, so this cannot be the file of a config. */
+/** Keys never start with a dot, so this cannot collide with a config file. */
 const fileName = '.schemas.yaml';
-const heading = '# Which schema checks a config, by its name, when cg apply creates it.\n';
+const heading = '# Maps config keys to schema names. cg apply uses this when it creates a config.\n';
 
-/** The file that says which schema each config has. */
+/** The file that maps each config to its schema. */
 export class NamedSchemas {
   readonly path: string;
   readonly #names: Record<string, JsonValue>;
@@ -31,7 +31,7 @@ export class NamedSchemas {
     setMember(this.#names, key, name);
   }
 
-  /** Keeps comments, and entries for configs that do not exist yet. */
+  /** Preserves comments, and entries for configs that do not exist yet. */
   save(): void {
     if (!existsSync(this.path)) {
       const sorted = Object.fromEntries(Object.entries(this.#names).sort(([one], [other]) => (one < other ? -1 : 1)));
@@ -48,7 +48,7 @@ function readNames(path: string): Record<string, JsonValue> {
   try {
     const names = yamlFile.read(decodeFile(readFileSync(path)).text);
     if (isJsonObject(names)) return names as Record<string, JsonValue>;
-    throw new Mistake('Each line is KEY: NAME OF A SCHEMA.');
+    throw new Mistake('Expected lines of the form KEY: SCHEMA_NAME.');
   } catch (error) {
     if (!(error instanceof Mistake)) throw error;
     return stop('differs', `${path}${error.line ? `:${error.line}` : ''}: ${error.message}`);

@@ -3,16 +3,16 @@ import { isSameJsonValue, mergeDocuments } from '@config-guardian/values';
 import type { StoredConfig } from '../configs/stored-config';
 import type { LocalConfig } from './local-configs';
 
-/** Says what a file and the server both come from: the last pull, or a commit. */
+/** Provides the common ancestor of a file and the server's config, from either the last pull or a commit. */
 export interface Origins {
-  /** The keys that the directory had. */
+  /** The keys that the directory had at the base. */
   readonly keys: Iterable<string>;
   /**
-   * The content that both sides were made from. Undefined when there was none, or when nobody can tell. One of the two
-   * exists.
+   * Returns the base content, or undefined if there was none or it is unknown. At least one of `local` and `stored` is
+   * defined.
    */
   of(key: string, local: LocalConfig | undefined, stored: StoredConfig | undefined): Promise<JsonValue | undefined>;
-  /** Whether the server may have deleted this config, of which the directory knows nothing. */
+  /** Whether a config that has no base may have been deleted on the server. */
   mayBeDeleted(key: string): Promise<boolean>;
 }
 
@@ -22,7 +22,7 @@ export type Step =
       readonly kind: 'update';
       readonly local: LocalConfig;
       readonly stored: StoredConfig;
-      /** The value of `local` is that of the file with what others have changed on the server. */
+      /** Whether `local.value` includes changes merged from the server. */
       readonly isMerged: boolean;
     }
   | { readonly kind: 'delete'; readonly stored: StoredConfig };
@@ -35,7 +35,7 @@ export interface Conflict {
   readonly local: LocalConfig | undefined;
   /** Undefined when the config was deleted. */
   readonly stored: StoredConfig | undefined;
-  /** What both changed, each in its own way. Undefined when nobody can tell what they come from. */
+  /** The paths that both sides changed differently. Undefined if the base is unknown. */
   readonly places?: readonly Override[];
 }
 
@@ -45,20 +45,20 @@ type Outcome =
   | { readonly kind: 'newer'; readonly key: string }
   | { readonly kind: 'same'; readonly stored: StoredConfig };
 
-/** How files and server differ, and which side has changed since both were the same. */
+/** The result of a three-way comparison of the files and the server. */
 export interface Plan {
-  /** What the files have and the server lacks. */
+  /** Local changes to send to the server. */
   readonly steps: readonly Step[];
   readonly conflicts: readonly Conflict[];
-  /** Only the server has changed. */
+  /** Keys that changed only on the server. */
   readonly newer: readonly string[];
   readonly same: readonly StoredConfig[];
 }
 
-/** Questions to the server and to git that run at the same time. */
+/** The maximum number of concurrent lookups on the server and in git. */
 const together = 8;
 
-/** `known`: the keys that the directory had before. */
+/** `baseKeys` are the keys that the directory had at the base. */
 export async function planOf(
   files: ReadonlyMap<string, LocalConfig>,
   server: ReadonlyMap<string, StoredConfig>,
@@ -99,7 +99,7 @@ async function outcomeOf(
     return (await origins.mayBeDeleted(key)) ? conflict : { kind: 'create', local };
   }
   if (before === undefined) return conflict;
-  // The order of members is that of the file, unless others changed the config too.
+  // If the server is unchanged, skip the merge to keep the file's field order.
   if (isSameJsonValue(before, stored.content)) return { kind: 'update', local, stored, isMerged: false };
   const { content = null, kept } = mergeDocuments(before, stored.content, local.value);
   if (kept.length > 0) return { ...conflict, places: kept };

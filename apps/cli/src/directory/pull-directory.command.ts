@@ -31,11 +31,18 @@ interface Options {
 }
 
 export const pullCommand = (): Command =>
-  aCommand('pull', 'write the configs of a project into files; comments and changes of yours stay')
-    .argument('<dir>', 'has a file for each config, and is made if it is missing', directoryName)
-    .argument('[keys...]', 'only these configs')
-    .addOption(new Option('--format <format>', 'of new files').choices(['json', 'yaml']).default('json'))
-    .option('--force', 'take what the server has for files in conflict, damaged or removed; yours are kept in DIR/.cg')
+  aCommand('pull', "Write a project's configs to files, preserving comments and local changes", [
+    'cg pull configs --format yaml',
+    "# Resolve a conflict by taking the server's version",
+    'cg pull configs checkout --force',
+  ])
+    .argument('<dir>', 'Directory with one file per config; created if it does not exist', directoryName)
+    .argument('[keys...]', 'Config keys to pull; defaults to all')
+    .addOption(new Option('--format <format>', 'Format of new files').choices(['json', 'yaml']).default('json'))
+    .option(
+      '--force',
+      "Overwrite conflicting, invalid or removed files with the server's version, keeping copies in DIR/.cg",
+    )
     .addOption(asOfOption())
     .action(
       running(async (context, directory: string, keys: readonly string[], options: Options) => {
@@ -55,7 +62,7 @@ export const pullCommand = (): Command =>
         makeFolder(directory);
         const left = new Map<string, Lines>();
         const isInConflict = new Set(plan.conflicts.map(({ key }) => key));
-        /** Counts a file as written. What cannot be written stays as it is, and the others come all the same. */
+        /** Counts successful writes. A file that cannot be written is skipped without affecting the others. */
         let written = 0;
         const write = (key: string, work: () => void): void => {
           try {
@@ -71,11 +78,12 @@ export const pullCommand = (): Command =>
           const replaced = damaged.get(key) ?? (isInConflict.has(key) ? local : undefined);
           write(key, () => {
             if (replaced)
-              context.out.tell(`Your ${replaced.path} is kept as ${keepReplaced(directory, replaced.path)}`);
+              context.out.tell(`Saved a copy of ${replaced.path} as ${keepReplaced(directory, replaced.path)}`);
             takeOver(directory, local ?? damaged.get(key), stored, format);
             if (local && !stored)
               context.out.tell(
-                `Removed ${local.path}: ${asOf === undefined ? `${key} was deleted on the server` : `there was no ${key} then`}.`,
+                `Removed ${local.path}: ` +
+                  `${asOf === undefined ? `${key} was deleted on the server` : `${key} did not exist at that time`}.`,
               );
             if (stored) notes?.note(stored);
             else notes?.forget(key);
@@ -100,29 +108,31 @@ export const pullCommand = (): Command =>
         if (!force)
           for (const conflict of plan.conflicts)
             left.set(conflict.key, [
-              'It was changed here and on the server.',
+              'It changed both locally and on the server.',
               ...describeConflict(conflict, context.target),
             ]);
         for (const { key, message } of damaged.values()) if (!server.has(key)) left.set(key, message);
         const gone = force ? [] : keysOfDeleted(compared);
         for (const key of gone)
           context.out.tell(
-            `${key} has no file any more. cg pull ${directory} ${key} --force${context.target} writes it.`,
+            `The file for ${key} was removed. To restore it, run: cg pull ${directory} ${key} --force${context.target}`,
           );
-        const keeps = `keeps your text in ${replacedFilesOf(directory)}`;
-        const hint = `cg diff ${directory}${context.target} shows the differences; --force takes what the server has, and ${keeps}.`;
+        const keeps = `keep a copy of yours in ${replacedFilesOf(directory)}`;
+        const hint =
+          `Run \`cg diff ${directory}${context.target}\` to see the differences, or add --force to take the server's ` +
+          `version and ${keeps}.`;
         if (left.size > 0) stop('differs', [...[...left].flatMap(describeSkipped), hint]);
       }),
     );
 
 function describeSkipped([key, why]: readonly [string, Lines]): readonly string[] {
   const [reason, ...details] = toLines(why);
-  return hangingIndent([`${key} is left as it is. ${reason}`, ...details]);
+  return hangingIndent([`Skipped ${key}. ${reason}`, ...details]);
 }
 
 /**
- * The unreadable files that --force may replace. Stops without --force, and when two files stand for one config: only their
- * author knows which one is right.
+ * Returns the invalid files that --force may replace. Fails without --force, or if two files define one config, because
+ * only the user knows which is right.
  */
 function requireReplaceable(
   refused: readonly RefusedFile[],
@@ -132,42 +142,47 @@ function requireReplaceable(
   const damaged = new Map(refused.map((file) => [file.key, file]));
   const areSingle = damaged.size === refused.length && [...damaged.keys()].every((key) => !files.has(key));
   if (refused.length === 0 || (force && areSingle)) return damaged;
-  const hint = areSingle ? ['With --force they are replaced by what the server has, and a copy is kept.'] : [];
+  const hint = areSingle ? ["Use --force to replace them with the server's version. A copy of each is kept."] : [];
   return stop('differs', [...refused.map(({ message }) => message), ...hint]);
 }
 
-/** Errors that concern one file name, while other files can be written. */
+/** Errors that only affect one file, so the pull can continue. */
 const ofName: Readonly<Record<string, string>> = {
-  ENAMETOOLONG: 'This disk takes no name as long as that of its file. cg get, set and edit work without one.',
-  EISDIR: 'There is a folder of that name.',
-  EACCES: 'Its file may not be written.',
-  EPERM: 'Its file may not be written.',
+  ENAMETOOLONG: 'Its file name is too long for this file system. Use cg get, set or edit instead.',
+  EISDIR: 'A directory with its file name exists.',
+  EACCES: 'Its file is not writable.',
+  EPERM: 'Its file is not writable.',
 };
 
-/** Why this file could not be written; undefined for what concerns the others too, such as a full disk. */
+/** Returns why one file could not be written, or undefined for errors that affect all files, such as a full disk. */
 const reasonFor = (error: unknown): string | undefined =>
   error instanceof Mistake ? error.message : ofName[(error as NodeJS.ErrnoException).code ?? ''];
 
-/** Stops when no more files can be written. The earlier ones are complete, and the next pull continues after them. */
+/**
+ * Fails when no more files can be written. Those already written are complete, and the next pull continues from there.
+ */
 function endEarly(error: unknown, written: number, { notes, target }: Compared, directory: string): never {
   if ((error as NodeJS.ErrnoException).code === undefined) throw error;
   try {
     notes?.save();
   } catch {
-    // Even this may be too much for the disk. The next pull finds that the files are those of the server.
+    // The disk may be too full even for this. The next pull will find that the files match the server.
   }
   return stop('failed', [
     (error as Error).message,
-    `Wrote ${count(written, 'file')} before that. The others are as they were, and ` +
-      `cg pull ${directory}${target} goes on with them.`,
+    `Wrote ${count(written, 'file')} before the error. The others are unchanged. To continue, run: cg pull ` +
+      `${directory}${target}`,
   ]);
 }
 
-/** The keys of configs whose files were deleted. */
+/** The keys of configs whose files were removed. */
 const keysOfDeleted = ({ plan }: Compared): readonly string[] =>
   plan.steps.flatMap((step) => (step.kind === 'delete' ? [step.stored.key] : []));
 
-/** The keys of the files to write or delete: what only the server has changed, and with --force the rest. */
+/**
+ * Returns the keys whose files to write or delete: those that changed only on the server, and with --force also
+ * conflicts and removed files.
+ */
 function keysToWrite(compared: Compared, force: boolean): readonly string[] {
   const { plan, files, server } = compared;
   const ours = new Set([...plan.steps.map(keyOf), ...plan.conflicts.map(({ key }) => key)]);
@@ -193,6 +208,7 @@ function takeOver(
   if (local && !('file' in local)) return replaceFile(local.path, fileFormats[local.extension].write(content));
   if (local) return writeInto(local, content);
   const path = join(directory, `${key}.${format}`);
-  if (existsSync(path)) throw new Mistake(`This disk takes ${key}.${format} for a file of another config.`);
+  if (existsSync(path))
+    throw new Mistake(`${key}.${format} collides with another config's file name on this file system.`);
   replaceFile(path, fileFormats[format].write(content));
 }

@@ -14,10 +14,7 @@ import type { LocalConfig } from './local-configs';
 import type { Origins } from './plan';
 import type { PulledVersions } from './pulled-versions';
 
-/**
- * What the files of a directory come from: the last pull on this machine, or what git has brought since, which a colleague
- * has applied.
- */
+/** Uses the last pull on this machine as the merge base, or a later commit that a colleague has already applied. */
 export class PulledOrigins implements Origins {
   constructor(
     private readonly api: Api,
@@ -36,7 +33,7 @@ export class PulledOrigins implements Origins {
     stored: StoredConfig | undefined,
   ): Promise<JsonValue | undefined> {
     if (stored && this.notes.isStill(stored)) return stored.content;
-    // A command that was ended before the server answered.
+    // An earlier run was interrupted before the server responded.
     const own = stored && this.notes.sentAs(stored);
     if (own !== undefined) return own;
     if (local && this.notes.isAsBefore(key, local.value)) return local.value;
@@ -53,13 +50,13 @@ export class PulledOrigins implements Origins {
     return pulled === undefined ? undefined : this.#contentOf(key, pulled);
   }
 
-  /** A colleague may have deleted it after this file came from git. */
+  /** A colleague may have deleted the config after this file arrived through git. */
   async mayBeDeleted(key: string): Promise<boolean> {
     const { done } = await revisionsOf(this.api, this.project, key, { page: 1, content: false }).next();
     return done !== true;
   }
 
-  /** Undefined when the server has no such version. */
+  /** Returns undefined if the server has no such version. */
   async #contentOf(key: string, version: number): Promise<JsonValue | undefined> {
     try {
       return (await this.api.get<Revision>(`${pathOf(this.project, key)}/revisions/${version}`)).content;

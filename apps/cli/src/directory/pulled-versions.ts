@@ -15,10 +15,10 @@ interface Note {
 
 type Notes = Readonly<Record<string, Note>>;
 
-/** What was sent last, until it is known whether the server has it. */
+/** Content that was sent, but that the server has not confirmed yet. */
 interface Sent {
   readonly hash: string;
-  /** As JSON text what the file had, if the content had changes of others too. */
+  /** The file's own content as JSON, if the sent content included changes merged from the server. */
   readonly file?: string;
 }
 
@@ -30,8 +30,8 @@ interface Stored {
 const folder = '.cg';
 
 /**
- * Records which versions the files of a directory come from, by project. The record is valid only on this machine, so it
- * lies in a folder that git ignores.
+ * Records, per project, which version each file is based on. The record is only valid on this machine, so it is stored
+ * in a git-ignored directory.
  */
 export class PulledVersions {
   readonly #file: string;
@@ -53,7 +53,7 @@ export class PulledVersions {
     return this.#notes.keys();
   }
 
-  /** The version that the file comes from. */
+  /** The version that the file is based on. */
   versionOf(key: string): number | undefined {
     return this.#notes.get(key)?.version;
   }
@@ -76,13 +76,16 @@ export class PulledVersions {
     this.#sent.delete(key);
   }
 
-  /** Call this before a content is sent: the command may be ended before it has the answer. `file`: what the file has. */
+  /**
+   * Call this before sending, because the command may be interrupted before the response. `file` is the file's own
+   * content.
+   */
   noteSent(key: string, content: JsonValue, file: JsonValue): void {
     const isSame = hashOf(file) === hashOf(content);
     this.#sent.set(key, { hash: hashOf(content), ...(!isSame && { file: jsonText(file) }) });
   }
 
-  /** What the file had when the server got this content from here. Undefined if it came from elsewhere. */
+  /** If the server's content was sent from here, returns the file's content at that time. */
   sentAs({ key, content }: StoredConfig): JsonValue | undefined {
     const sent = this.#sent.get(key);
     if (sent?.hash !== hashOf(content)) return undefined;
@@ -107,11 +110,11 @@ function readStored(file: string): Stored {
   try {
     return JSON.parse(readFileSync(file, 'utf8')) as Stored;
   } catch {
-    return stop('failed', `${file} is damaged. Remove it, and cg pull makes it again.`);
+    return stop('failed', `${file} is corrupt. Delete it and run cg pull to recreate it.`);
   }
 }
 
-/** Does not depend on the order of members. */
+/** The hash does not depend on field order. */
 function hashOf(value: JsonValue): string {
   return createHash('sha256').update(sortedText(value)).digest('base64url');
 }

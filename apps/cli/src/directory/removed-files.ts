@@ -7,13 +7,13 @@ import { keyMeantBy, whatIsRead } from './unread-files';
 interface Searched {
   readonly directory: string;
   readonly unread: readonly string[];
-  /** Whether the command names the configs that it is about. */
+  /** Whether the user passed explicit keys. */
   readonly isNamed: boolean;
 }
 
 /**
- * Stops unless the files that are missing were removed on purpose. A file that was renamed, moved, ignored or left out of the
- * checkout is missing too, and its config is still wanted.
+ * Fails unless the missing files were clearly removed on purpose. A file may also be missing because it was renamed,
+ * moved, ignored or excluded from the checkout, and then its config must not be deleted.
  */
 export async function requireRemoved(
   { plan, files, server, folder, project, target }: Compared,
@@ -26,24 +26,24 @@ export async function requireRemoved(
   if (keys.length === 0) return;
   const doubts: string[] = [];
   if (files.size === 0 && keys.length > 1 && !isNamed)
-    doubts.push(`${directory} has no file of a config at all, and ${project.name} has ${server.size}.`);
+    doubts.push(`${directory} contains no config files, but ${project.name} has ${server.size}.`);
   const known = new Set([...files.keys(), ...server.keys()]);
   for (const path of unread) {
     const key = keyMeantBy(path, known);
     if (key !== undefined && keys.includes(key))
-      doubts.push(`${join(directory, path)} seems to be ${key}, and is not read there.`);
+      doubts.push(`${join(directory, path)} looks like the file for ${key}, but is not read.`);
   }
   if (typeof folder !== 'string') {
     const names = keys.flatMap((key) => Object.keys(fileFormats).map((extension) => `${key}.${extension}`));
     const elsewhere = await folder.filesElsewhere(names);
     for (const name of names)
-      if (elsewhere.has(name)) doubts.push(`${join(directory, name)} is left out by git, and may exist elsewhere.`);
+      if (elsewhere.has(name)) doubts.push(`${join(directory, name)} is excluded by git and may exist elsewhere.`);
   }
   if (doubts.length > 0)
     stop('differs', [
-      `Nothing was changed: --prune would delete ${keys.join(', ')}, and this may be no intention.`,
+      `Nothing was changed: --prune would delete ${keys.join(', ')}, which may be unintended.`,
       ...doubts,
       whatIsRead,
-      `To delete a config all the same, name it: cg delete KEY --yes${target}`,
+      `To delete a config anyway, run: cg delete KEY --yes${target}`,
     ]);
 }

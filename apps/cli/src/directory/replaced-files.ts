@@ -3,10 +3,10 @@ import { basename, join } from 'node:path';
 import { makeFolder } from '../files/make-folder';
 import { replaceFile } from '../files/replace-file';
 
-/** Where `pull --force` keeps copies of the files that it replaces. git ignores this folder. */
+/** The git-ignored directory where `pull --force` keeps copies of the files that it replaces. */
 export const replacedFilesOf = (directory: string): string => join(directory, '.cg', 'replaced');
 
-/** Returns the path of the copy. Earlier copies stay. */
+/** Backs up a file without overwriting earlier backups, and returns the path of the copy. */
 export function keepReplaced(directory: string, path: string): string {
   const folder = replacedFilesOf(directory);
   makeFolder(folder);

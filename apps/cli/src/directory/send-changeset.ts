@@ -22,7 +22,7 @@ export interface Changeset {
   }[];
 }
 
-/** The limits of the server for one changeset (docs/guides/changesets.md). */
+/** The server's limits for one changeset (docs/guides/changesets.md). */
 const most = { items: 200, bytes: 4_500_000 };
 
 export async function itemsOf(
@@ -53,13 +53,13 @@ export async function itemsOf(
   if (items.length > most.items || bytes > most.bytes)
     stop(
       'failed',
-      `These are ${items.length} configs with ${bytes} bytes, and at most ${most.items} with ${most.bytes} bytes are ` +
-        'changed together. Nothing was sent. Name some of them: cg apply DIR KEY...',
+      `Cannot apply ${items.length} configs (${bytes} bytes) at once: the limit is ${most.items} configs and ` +
+        `${most.bytes} bytes. Nothing was sent. Apply them in batches: cg apply DIR KEY...`,
     );
   return items;
 }
 
-/** Stops with lines to copy for all new configs whose schema nobody has named. */
+/** Fails if a new config has no schema, and prints the lines to add to the schemas file. */
 function requireSchemas(steps: readonly Step[], schemas: NamedSchemas): void {
   const created = steps.flatMap((step) => (step.kind === 'create' ? [step.local] : []));
   const nameless = created.filter(({ key }) => schemas.of(key) === undefined);
@@ -70,12 +70,12 @@ function requireSchemas(steps: readonly Step[], schemas: NamedSchemas): void {
       ? [`${first.path} is a new config`, 'it']
       : [`${first.path} and ${count(nameless.length - 1, 'other file')} are new configs`, 'them'];
   stop('differs', [
-    `${are}. Say which schema checks ${them}, in ${schemas.path}:`,
+    `${are}. Specify the schema for ${them} in ${schemas.path}:`,
     ...yamlFile
       .write(Object.fromEntries(nameless.map(({ key }) => [key, 'NAME'])))
       .trimEnd()
       .split('\n'),
-    'cg schema list shows the names. To leave out files, name those that you mean: cg apply DIR KEY...',
+    'Run `cg schema list` to see the schemas. To skip files, list only the keys to apply: cg apply DIR KEY...',
   ]);
 }
 
@@ -83,8 +83,8 @@ export const sendChangeset = (api: Api, request: object): Promise<Changeset> =>
   api.change('POST', '/v1/changesets', request);
 
 /**
- * Sends steps in a changeset or a request. When the server refuses them, nothing was changed; this stops with all mistakes,
- * each with its file and line.
+ * Sends the steps as a changeset or change request. If the server rejects them, nothing was changed, and this fails
+ * with the file and line of every error.
  */
 export async function withPlaces<Made extends Changeset | undefined>(
   steps: readonly Step[],
@@ -95,7 +95,7 @@ export async function withPlaces<Made extends Changeset | undefined>(
     if (!(error instanceof Refusal) || error.errors.length === 0) throw error;
     return stop(error.isOfContent ? 'differs' : 'failed', describeErrors(error.errors, steps, target));
   });
-  // Only a dry run has them.
+  // Only a dry run returns errors in its items.
   const errors = made?.items.flatMap((item) => item.errors ?? []).filter((error) => !isOfApproval(error)) ?? [];
   return errors.length === 0 ? made : stop('differs', describeErrors(errors, steps, target));
 }

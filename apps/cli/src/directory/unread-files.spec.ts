@@ -14,6 +14,6 @@ it.each([
   ['web.toml', 'web'],
   ['website.toml', undefined],
   ['about-smtp.txt', undefined],
-])('%s seems to be the config %s', (path, key) => {
+])('guesses that %s is meant to be the config %s', (path, key) => {
   expect(keyMeantBy(path, keys)).toBe(key);
 });

@@ -15,18 +15,18 @@ export interface Override {
 const tooMany = (count: number): string =>
   count === 1 ? '1 override, not listed' : `${count} overrides, too many to list`;
 
-/** An override that the environment keeps in a promotion. */
+/** Describes an override that survives a promotion. */
 export function describeKept(
   environment: string,
   { key, pointer, value, parentValue, combines, isCut }: Override,
 ): string {
   if (combines !== undefined) return `${environment} keeps its overrides in ${key}: ${tooMany(combines)}.`;
   const values = isCut ? '(values omitted)' : shortTexts(value, parentValue).join(', not ');
-  return `${environment} keeps its own ${key}${pointer} ${values}.`;
+  return `${environment} keeps its override of ${key}${pointer}${isCut ? '' : ':'} ${values}.`;
 }
 
-/** An override that a promotion ends, because the project now has the same value. */
+/** Describes an override that a promotion removes because the base project now has the same value. */
 export function describeEnded({ key, pointer, value, combines, isCut }: Override): string {
-  if (combines !== undefined) return `Overrides in ${key} now match the project: ${tooMany(combines)}.`;
-  return `${key}${pointer} ${isCut ? '(values omitted)' : shortText(value)} is the value of the project again.`;
+  if (combines !== undefined) return `Overrides in ${key} now match the base project: ${tooMany(combines)}.`;
+  return `Removed the override of ${key}${pointer}: the base project now has the same value${isCut ? '' : `, ${shortText(value)}`}.`;
 }

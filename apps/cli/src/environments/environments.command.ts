@@ -12,10 +12,10 @@ interface Environment extends Project {
 }
 
 export const environmentsCommand = (): Command =>
-  aGroup('env', 'list and create environments of a project, such as staging', [listCommand(), createCommand()]);
+  aGroup('env', "Manage a project's environments, such as staging", [listCommand(), createCommand()]);
 
 const listCommand = (): Command =>
-  aCommand('list', 'list the environments of a project').action(
+  aCommand('list', 'List the environments of a project', ['cg env list -p shop']).action(
     running(async (context) => {
       const { id, name } = await parentOf(context);
       const items = await context.api.list<Environment>(`/v1/projects/${id}/environments`);
@@ -29,8 +29,10 @@ const listCommand = (): Command =>
   );
 
 const createCommand = (): Command =>
-  aCommand('create', 'create an environment; prints its API key, which is shown only now')
-    .argument('<name>')
+  aCommand('create', 'Create an environment and print its API key, which is shown only once', [
+    'cg env create staging -p shop',
+  ])
+    .argument('<name>', 'Environment name')
     .action(
       running(async (context, given: string) => {
         const { id, name } = await parentOf(context);
@@ -38,12 +40,12 @@ const createCommand = (): Command =>
         const created = await context.api.change<Project & WithKey>('POST', path, { name: given });
         await showKey(context.out, created, { id: created.id, place: `${name}/${given}` });
         context.out.tell(
-          `Created ${name}/${given}. It is empty: cg promote ${shellWord(given)} brings the configs of ${name}.`,
+          `Created ${name}/${given}. It is empty. To copy the configs of ${name} into it, run: cg promote ${shellWord(given)}`,
         );
       }),
     );
 
-/** The project itself, also for a caller who works in one of its environments. */
+/** Resolves the base project, even if the current project is one of its environments. */
 export async function parentOf({ api, chosenProject }: Context): Promise<Project> {
   const found = await chosenProject();
   return found.parentId === null ? found : api.get<Project>(`/v1/projects/${found.parentId}`);

@@ -44,11 +44,19 @@ interface Promotion {
 }
 
 export const promoteCommand = (): Command =>
-  takesAgreement(aCommand('promote', 'bring configs of the project into one of its environments'))
-    .argument('<environment>', 'where they go')
-    .argument('[keys...]', 'only these configs')
-    .option('--from <environment>', 'bring what this environment has tried')
-    .option('--dry-run', 'change nothing: show what would arrive')
+  takesAgreement(
+    aCommand('promote', 'Promote configs from the base project to an environment', [
+      'cg promote staging',
+      '# Promote only one config',
+      'cg promote staging checkout',
+      '# Preview promoting the versions in staging to production',
+      'cg promote production --from staging --dry-run',
+    ]),
+  )
+    .argument('<environment>', 'Target environment')
+    .argument('[keys...]', 'Config keys to promote; defaults to all')
+    .option('--from <environment>', 'Promote the versions that this environment has, instead of the latest')
+    .option('--dry-run', 'Show the changes without applying them')
     .action(
       running(async (context, name: string, keys: readonly string[], options: Options) => {
         const { api, out } = context;
@@ -57,7 +65,7 @@ export const promoteCommand = (): Command =>
         const parent = await parentOf(context);
         const environment = await findEnvironment(api, parent, name);
         const tried = from === undefined ? undefined : await findEnvironment(api, parent, from);
-        // Before anything is published: whoever promotes has to know who gets it.
+        // Fetch this before promoting, so that the user is always told how many instances are affected.
         const instances = await api.get<Pick<Instances, 'items'>>(`/v1/projects/${environment.id}/instances`);
         const isUsed = instances.items.length > 0;
         const what = { from: tried?.id, ...(keys.length > 0 && { keys }) };
@@ -70,7 +78,7 @@ export const promoteCommand = (): Command =>
           (error: unknown) => {
             if (error instanceof Refusal) error.advice = waysToPut(error.errors, ` -p ${place}`);
             if (!(error instanceof Refusal) || error.code !== 'request-not-ready') throw error;
-            return out.tell(`${name} has everything already.`);
+            return out.tell(`${name} is already up to date.`);
           },
         );
         if (!promotion) return;
@@ -88,23 +96,29 @@ export const promoteCommand = (): Command =>
           ` -p ${place}`,
         );
         if (errors.length > 0) stop('differs', [...errors, ...ways]);
-        if (items.length === 0) return out.tell(`${name} has everything already.`);
+        if (items.length === 0) return out.tell(`${name} is already up to date.`);
         for (const { key, operation } of items)
           if (operation === 'delete' && !dryRun)
-            out.tell(`${key} is gone from ${name}. To bring it back: cg rollback ${key} -p ${place}`);
+            out.tell(`Deleted ${key} from ${name}. To restore it, run: cg rollback ${key} -p ${place}`);
         if (from === undefined) await tellUntried(context, parent, environment);
         const processes = describeProcesses(instances.items.length);
-        if (dryRun) out.tell(`${name} would take this${isUsed ? `, for ${processes}` : ''}.${approvalIn(items)}`);
-        else if (isUsed) out.tell(`${name} is in use by ${processes}. To undo this: cg rollback KEY -p ${place}`);
+        if (dryRun)
+          out.tell(
+            `Dry run: the promotion to ${name} is valid${isUsed ? ` and would affect ${processes}` : ''}.${approvalIn(items)}`,
+          );
+        else if (isUsed)
+          out.tell(`${name} is in use by ${processes}. To undo the promotion, run: cg rollback KEY -p ${place}`);
       }),
     );
 
-/** What comes from the project itself may not have been tried anywhere. */
+/** Points out --from, because versions from the base project may not have been tested in any environment. */
 async function tellUntried(context: Context, parent: Project, environment: Project): Promise<void> {
   const [other] = (await environmentsOf(context, parent)).filter(({ id }) => id !== environment.id);
   if (!other) return;
   const { name } = other;
-  context.out.tell(`This came from ${parent.name} itself. To bring only what ${name} has: --from ${shellWord(name)}`);
+  context.out.tell(
+    `These versions come directly from ${parent.name}. To promote only the versions in ${name}, use --from ${shellWord(name)}`,
+  );
 }
 
 const describeItem = (item: Item): readonly string[] =>

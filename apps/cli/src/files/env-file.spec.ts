@@ -12,25 +12,25 @@ GREETING="one\\ntwo"
 EMPTY=
 `;
 
-describe('a file of NAME=value', () => {
-  it('has texts, with quotes or without', () => {
+describe('envFile', () => {
+  it('reads quoted and unquoted values as strings', () => {
     const read = { PORT: '8080', NAME: 'the "shop"', GREETING: 'one\ntwo', EMPTY: '' };
     expect(envFile.read(text)).toEqual(read);
     expect(parseEnv(text)).toEqual(read);
   });
 
-  it('keeps comments and lines that did not change', () => {
+  it('preserves comments and unchanged lines', () => {
     const value = { PORT: 9090, GREETING: 'one\ntwo', EMPTY: '', FRESH: "it's" };
     const wanted = text.replace('8080', '9090').replace(/NAME=.*\n/, '');
     expect(envFile.edit(text, value)).toBe(`${wanted}FRESH="it's"\n`);
   });
 
-  it('puts the value that was left out before its comment, where a shell finds it', () => {
+  it('fills in an empty value directly after the equals sign, as shells require', () => {
     const edited = envFile.edit('API_KEY= # yours\nHOST=\nPORT="1"# one\n', { API_KEY: 'k', HOST: 'a', PORT: '2' });
     expect(edited).toBe('API_KEY=k # yours\nHOST=a\nPORT=2 # one\n');
   });
 
-  it('is read by Node as it was meant', () => {
+  it('writes files that Node parses to the same values', () => {
     const names = fc.stringMatching(/^[A-Z_][A-Z0-9_]{0,5}$/);
     const values = fc.string({ unit: fc.constantFrom(...'ab 1#=\'"\\$\n.:') });
     const property = fc.property(fc.dictionary(names, values, { minKeys: 1 }), (given) => {
@@ -47,7 +47,7 @@ describe('a file of NAME=value', () => {
     fc.assert(property, { numRuns: cases(300) });
   });
 
-  it('takes a number for one where the config has it', () => {
+  it('restores the type of a value that matches the stored config', () => {
     const stored: JsonValue = { PORT: 8080, NAME: '1', DEBUG: true };
     expect(withTypesOf({ PORT: '8080', NAME: '1', DEBUG: 'false' }, stored)).toEqual({
       PORT: 8080,
@@ -58,18 +58,18 @@ describe('a file of NAME=value', () => {
 
   it.each([
     ['A=1\nB 2', 2, 'NAME=value'],
-    ['A="x', 1, 'without its other half'],
+    ['A="x', 1, 'unmatched quote'],
     ['A=1\nA=2', 2, 'appears twice'],
     ['A=red#ff0000', 1, 'single quotes'],
-    ["A=1\nDIR='C:\\'\nB='x'", 2, 'a backslash before its last quote'],
-  ])('says what is wrong, and where: %j', (wrong, line, message) => {
+    ["A=1\nDIR='C:\\'\nB='x'", 2, 'a backslash before its closing quote'],
+  ])('reports the error and line for %j', (wrong, line, message) => {
     expect(() => envFile.read(wrong)).toThrow(
       expect.objectContaining({ line, message: expect.stringContaining(message) as string }) as Error,
     );
   });
 
   it.each(['\u00a0A=1', 'A\u00a0=1', 'A=\u00a01', 'A=1\u3000', 'A=1\u200b', 'A=1\u00a0# one', "A='1'\u00a0"])(
-    'refuses the special space in %j, which would belong to the name or value',
+    'rejects the special space in %j, which would become part of the name or value',
     (wrong) => {
       const error: unknown = expect.objectContaining({
         line: 2,
@@ -79,15 +79,15 @@ describe('a file of NAME=value', () => {
     },
   );
 
-  it('keeps a special space that is meant', () => {
+  it('keeps a special space inside a value or in quotes', () => {
     expect(envFile.read("PRICE=10\u00a0€\nGAP='\u3000'\n")).toEqual({ PRICE: '10\u00a0€', GAP: '\u3000' });
   });
 
-  it('holds no nested values', () => {
+  it('rejects nested values', () => {
     expect(() => envFile.write({ a: { b: 1 } })).toThrow('/a is nested');
   });
 
-  it('tells apart what an environment cannot have: nested values, and names of no variable', () => {
+  it('separates nested values and invalid names from usable variables', () => {
     expect(environmentOf({ PORT: 1, db: { host: 'a' }, 'x=y': 1, 'a b': 'c', '': 1 })).toEqual({
       texts: { PORT: '1' },
       nested: ['db'],

@@ -16,7 +16,7 @@ interface Entry {
   readonly value: string;
   readonly offset: number;
   readonly end: number;
-  /** The position of the value, with its quotes. */
+  /** The range of the value, including quotes. */
   readonly from: number;
   readonly to: number;
 }
@@ -24,16 +24,16 @@ interface Entry {
 const silent = /[ \t]*(?:#[^\n]*)?(?:\n|$)/y;
 const beginning = /[ \t]*(?:export[ \t]+)?([A-Za-z_][\w.-]*)[ \t]*=[ \t]*/y;
 const quoted = /'([^']*)'|"((?:[^"\\]|\\[^])*)"|`([^`]*)`/y;
-/** Up to a comment, which may also take the place of the value. */
+/** Matches up to a comment. The value is empty if the comment comes first. */
 const unquoted = /(?:(?<=[ \t])(?=#)|[^\n]*?(?=[ \t]*(?:[ \t]#[^\n]*)?(?:\n|$)))/y;
 
-/** Reads and writes .env files as dotenv, Node and shells do. Only an object of single values can be written this way. */
+/** Reads and writes .env files compatibly with dotenv, Node and shells. Only flat objects can be represented. */
 export const envFile: FileFormat = {
   read(text) {
     const values: Record<string, JsonValue> = {};
     const entries = entriesOf(text);
     // A truncated file must not empty a config.
-    if (entries.length === 0) throw new Mistake('The file has no NAME=value.');
+    if (entries.length === 0) throw new Mistake('The file contains no NAME=value lines.');
     for (const { name, value, offset } of entries) {
       if (Object.hasOwn(values, name)) throw new Mistake(`${name} appears twice.`, lineAt(text, offset));
       setMember(values, name, value);
@@ -51,7 +51,7 @@ export const envFile: FileFormat = {
       const now = Object.hasOwn(wanted, name) ? wanted[name] : undefined;
       if (now === undefined) return edited.slice(0, offset) + edited.slice(end);
       if (now === held) return edited;
-      // What a shell reads begins behind the equals sign, and a comment needs a space before it.
+      // Shells need the value directly after the equals sign, and a space before a comment.
       const begin = from === to ? edited.slice(0, from).trimEnd().length : from;
       return edited.slice(0, begin) + valueText(name, now) + (edited[to] === '#' ? ' ' : '') + edited.slice(to);
     }, text);
@@ -76,7 +76,7 @@ function entriesOf(text: string): readonly Entry[] {
     const begun = match(beginning, text, at);
     if (!begun) {
       refuseSpecialSpace(text, at, at + text.slice(at).search(/[=\n]|$/));
-      throw new Mistake('A line is NAME=value, or begins with #.', lineAt(text, at));
+      throw new Mistake('Expected NAME=value or a comment starting with #.', lineAt(text, at));
     }
     const from = at + begun[0].length;
     const inQuotes = match(quoted, text, from);
@@ -86,19 +86,19 @@ function entriesOf(text: string): readonly Entry[] {
     const value = inQuotes
       ? (inQuotes[1] ?? inQuotes[3] ?? withLineBreaks(text, from, inQuotes[2] ?? ''))
       : (found?.[0] ?? '');
-    // For some readers the backslash belongs to the quote, and the value goes on to the next one.
+    // Some parsers treat the backslash as escaping the quote, and continue to the next one.
     if (inQuotes && /\\['`]$/.test(inQuotes[0]) && text.includes(text.charAt(from), to))
       throw new Mistake(
-        `Readers of .env disagree where the value of ${begun[1]} ends: it has a backslash before its last quote.`,
+        `The value of ${begun[1]} has a backslash before its closing quote, which .env parsers handle inconsistently.`,
         lineAt(text, from),
       );
     if (!inQuotes) refuseSpecialSpace(text, from, to);
     else if (!rest) refuseSpecialSpace(text, to, to + 1);
     if (!rest || (!inQuotes && /^["'`]/.test(value)))
-      throw new Mistake(`The value of ${begun[1]} has a quote without its other half.`, lineAt(text, from));
+      throw new Mistake(`The value of ${begun[1]} has an unmatched quote.`, lineAt(text, from));
     if (!inQuotes && value.includes('#'))
       throw new Mistake(
-        `The value of ${begun[1]} has a #, where some readers of .env end it: put it in single quotes.`,
+        `The value of ${begun[1]} contains #, which some .env parsers treat as a comment. Put it in single quotes.`,
         lineAt(text, from),
       );
     const end = to + rest[0].length;
@@ -112,7 +112,7 @@ function refuseSpecialSpace(text: string, from: number, to: number): void {
   const space = specialSpaceInValue(text.slice(from, to));
   if (space === undefined) return;
   throw new Mistake(
-    `Here is ${space}, a special space: write a plain one, or put the value in single quotes if it is meant.`,
+    `Found ${space}, a special space character. Use a regular space, or put the value in single quotes to keep it.`,
     lineAt(text, from),
   );
 }
@@ -122,35 +122,41 @@ function match(pattern: RegExp, text: string, at: number): RegExpExecArray | nul
   return pattern.exec(text);
 }
 
-/** Readers agree on no other escape than `\n`: a shell takes the backslash of these away, and the others keep it. */
+/**
+ * `\n` is the only escape that parsers agree on. For the others, a shell removes the backslash and other parsers keep
+ * it.
+ */
 function withLineBreaks(text: string, from: number, inQuotes: string): string {
   const [escape] = /\\["\\$`\r]|\\r|\\$/.exec(inQuotes) ?? [];
   if (escape !== undefined)
     throw new Mistake(
-      `Readers of .env disagree what ${escape} is in double quotes: put the value in single quotes.`,
+      `.env parsers handle ${escape} in double quotes inconsistently. Put the value in single quotes.`,
       lineAt(text, from),
     );
   return inQuotes.replaceAll('\\n', '\n');
 }
 
-/** The members of a config as texts. Throws `Mistake` for a value that does not fit into an environment variable. */
+/** Converts a config's fields to strings. Throws if one cannot be an environment variable. */
 function flatTexts(value: JsonValue): Readonly<Record<string, string>> {
   if (!isJsonObject(value)) throw new Mistake('Only an object can be written as NAME=value.');
   if (Object.keys(value).length === 0) throw new Mistake('An empty object cannot be written as NAME=value.');
   const { texts, nested, misnamed } = environmentOf(value);
   const secret = nested.find((name) => secretNamed(member(value, name)) !== undefined);
   if (secret !== undefined)
-    throw new Mistake(`/${secret} refers to a secret, which NAME=value cannot. Keep this config as JSON or YAML.`);
-  if (nested[0] !== undefined) throw new Mistake(`/${nested[0]} is nested, and NAME=value holds single values only.`);
-  if (misnamed[0] !== undefined) throw new Mistake(`"${misnamed[0]}" is no name that NAME=value can have.`);
+    throw new Mistake(
+      `/${secret} is a secret reference, which NAME=value files do not support. Store this config as JSON or YAML.`,
+    );
+  if (nested[0] !== undefined)
+    throw new Mistake(`/${nested[0]} is nested, but NAME=value files only support scalar values.`);
+  if (misnamed[0] !== undefined) throw new Mistake(`"${misnamed[0]}" is not a valid variable name.`);
   return texts;
 }
 
-/** The members of a config that can be environment variables, and the names of the others. */
+/** The fields of a config that can be environment variables, and the names of those that cannot. */
 export interface Environment {
   readonly texts: Readonly<Record<string, string>>;
   readonly nested: readonly string[];
-  /** Not valid as the name of a variable. */
+  /** Fields that are not valid variable names. */
   readonly misnamed: readonly string[];
 }
 
@@ -167,24 +173,24 @@ export function environmentOf(value: JsonObject): Environment {
   return { texts, nested, misnamed };
 }
 
-/** A single value as text; undefined for an object or array. */
+/** Converts a scalar to a string. Returns undefined for an object or array. */
 function textOf(value: JsonValue): string | undefined {
   if (typeof value === 'string') return value;
   if (value === null) return '';
   return typeof value === 'object' && !(value instanceof KeptNumber) ? undefined : jsonText(value);
 }
 
-/** With quotes that dotenv, Node and shells understand alike. Throws `Mistake` if there are none. */
+/** Quotes a value so that dotenv, Node and shells all read it the same way. Throws if that is impossible. */
 function valueText(name: string, text: string): string {
   if (/^[\w./:@%+,=-]*$/.test(text)) return text;
   const isSingle = !text.includes("'");
-  // Some readers take a backslash before the quote for its escape, and every \r for a line break.
+  // Some parsers treat a backslash before the quote as an escape, and any \r as a line break.
   if (/[\r\0]|\\$/.test(text) || (!isSingle && /["\\$`]/.test(text)))
-    throw new Mistake(`/${name} has characters that readers of .env understand differently, however they are quoted.`);
+    throw new Mistake(`/${name} contains characters that .env parsers handle inconsistently, however they are quoted.`);
   return isSingle ? `'${text}'` : `"${text}"`;
 }
 
-/** Replaces texts from a .env file by the number, boolean or null of the config that is written the same. */
+/** Replaces each string from a .env file with the stored number, boolean or null that has the same text. */
 export function withTypesOf(texts: JsonObject, stored: JsonValue): JsonObject {
   const typed: Record<string, JsonValue> = {};
   for (const name of Object.keys(texts)) {

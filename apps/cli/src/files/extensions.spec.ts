@@ -11,6 +11,6 @@ it.each([
   ['-', 'a=b', 'yaml'],
   ['checkout.toml', 'a = 1', 'env'],
   ['checkout.txt', '[80]', 'json'],
-])('a file %j with %j is %s', (name, text, extension) => {
+])('detects the file %j with content %j as %s', (name, text, extension) => {
   expect(extensionOf(name, text)).toBe(extension);
 });

@@ -3,7 +3,7 @@ import type { FileFormat } from './file-format';
 import { jsonFile } from './json-file';
 import { yamlFile } from './yaml-file';
 
-/** By the extension of the file name. */
+/** Formats by file extension. */
 export const fileFormats = {
   json: jsonFile,
   jsonc: jsonFile,
@@ -16,7 +16,7 @@ export type Extension = keyof typeof fileFormats;
 
 export const isExtension = (name: string): name is Extension => Object.hasOwn(fileFormats, name);
 
-/** The format of any file: by its name, such as `.env.local` or `WEB.JSON`, otherwise by how the text begins. */
+/** Detects a file's format from its name, such as `.env.local` or `WEB.JSON`, or else from its content. */
 export function extensionOf(name: string, text: string): Extension {
   const extension = /[^.]*$/.exec(name.toLowerCase())?.[0] ?? '';
   if (isExtension(extension)) return extension;
@@ -24,12 +24,12 @@ export function extensionOf(name: string, text: string): Extension {
   return /^\s*[{["]/.test(text) ? 'json' : 'yaml';
 }
 
-/** Files of these formats may hold nothing but entries. */
+/** Formats whose files may consist only of NAME=value lines. */
 const entryFormats: ReadonlySet<string> = new Set(['toml', 'ini', 'properties', 'cfg', 'conf']);
 
 /**
- * Whether all lines are NAME=value. A single line may be a plain text, unless the file is made of entries; several would be
- * one text in YAML, which nobody means.
+ * Whether every line is NAME=value. A single such line could be a plain string, unless the extension suggests
+ * otherwise. YAML would fold several into one string, which is never intended.
  */
 function hasEntriesOnly(text: string, isMadeOfEntries: boolean): boolean {
   const lines = text.split('\n').filter((line) => !/^\s*(?:#|$)/.test(line));

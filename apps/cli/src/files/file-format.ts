@@ -3,23 +3,26 @@ import type { JsonValue } from '@config-guardian/values';
 import type { Lines } from '../command-line/terminal-text';
 import { toLines } from '../command-line/terminal-text';
 
-/** A file format for the content of a config. Numbers keep their text. */
+/** A file format for config content. Numbers keep their original text. */
 export interface FileFormat {
-  /** Throws `Mistake`. */
+  /** Throws `FormatError` for invalid input. */
   read(text: string): JsonValue;
-  /** Throws `Mistake` for a value that the format cannot hold. */
+  /** Throws `FormatError` for a value that the format cannot represent. */
   write(value: JsonValue): string;
-  /** Puts another value into the text. Comments, and all that did not change, stay as they are. Throws `Mistake`. */
+  /**
+   * Updates the text to a new value, preserving comments and unchanged parts. Throws `FormatError` if that is not
+   * possible.
+   */
   edit(text: string, value: JsonValue): string;
-  /** The line of a value, given by the tokens of its JSON pointer; if it is missing, that of its nearest parent. */
+  /** Returns the line of the value at a JSON Pointer, or of its nearest existing parent. */
   lineOf(text: string, tokens: readonly string[]): number;
 }
 
-/** A mistake in a file. The message says what is wrong and what is accepted. */
+/** An error in a file's content. The message says what is wrong and what is expected. */
 export class Mistake extends Error {
   constructor(
     readonly lines: Lines,
-    /** Counted from 1; undefined when it concerns the whole file. */
+    /** One-based. Undefined if the error concerns the whole file. */
     readonly line?: number,
   ) {
     super(toLines(lines).join('\n'));
@@ -29,9 +32,9 @@ export class Mistake extends Error {
 export const lineAt = (text: string, offset: number): number => text.slice(0, offset).split('\n').length;
 
 export const notBetweenLines =
-  'The change cannot be written between the other lines: change the file by hand, or remove it first.';
+  'Cannot apply the change while preserving the rest of the file. Edit the file manually, or delete it first.';
 
-/** Whether a text is read as this value: edits are read back before they replace a file. */
+/** Whether the text parses to this value. Used to verify an edit before it is written. */
 export function isReadAs(format: Pick<FileFormat, 'read'>, text: string, value: JsonValue): boolean {
   try {
     return isSameJsonValue(format.read(text), value);

@@ -1,9 +1,9 @@
 import { describeNotUtf8 } from '@config-guardian/values';
 import { Mistake } from './file-format';
 
-/** A text with its encoding, byte-order mark and line breaks, so that it can be written back in the same way. */
+/** A file's text with its encoding, byte-order mark and line endings, so that it can be written back the same way. */
 export interface FileText {
-  /** With `\n` as line breaks, and without a byte-order mark. */
+  /** Normalized to `\n` line endings, without a byte-order mark. */
   readonly text: string;
   readonly encoding: 'utf-8' | 'utf-16le' | 'utf-16be';
   readonly hasMark: boolean;
@@ -21,7 +21,7 @@ export function decodeFile(bytes: Buffer): FileText {
     throw new Mistake(
       encoding === 'utf-8'
         ? describeNotUtf8(bytes).replace(/^The body/, 'The file')
-        : `The file begins as ${encoding.toUpperCase()} and does not go on so. Save it as UTF-8.`,
+        : `The file looks like ${encoding.toUpperCase()} but is not valid in that encoding. Save it as UTF-8.`,
     );
   }
   const hasMark = decoded.startsWith(mark);
@@ -37,7 +37,7 @@ export function encodeFile(text: string, { encoding, hasMark, lineBreak }: Omit<
   return encoding === 'utf-16le' ? bytes : bytes.swap16();
 }
 
-/** Recognised by the byte-order mark, or by the zero byte of the first character. */
+/** Detects UTF-16 by its byte-order mark, or by a zero byte in the first character. */
 function encodingOf([first, second]: Uint8Array): FileText['encoding'] {
   if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return 'utf-16le';
   return (first === 0xfe && second === 0xff) || (first === 0 && second !== undefined) ? 'utf-16be' : 'utf-8';

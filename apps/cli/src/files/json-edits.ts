@@ -2,14 +2,14 @@ import type { Node } from 'jsonc-parser';
 import { createScanner } from 'jsonc-parser';
 
 /*
- * `modify` of jsonc-parser deletes the comment after the member before a removed one, and gives a new member the comment
- * of the last. Here each comment stays on its line. The console has edits of its own: its texts have no comments, and its
- * editor needs the smallest change, to undo it.
+ * Edits JSON so that every comment stays on its line. jsonc-parser's `modify` does not: it deletes the comment before a
+ * removed field, and moves the last field's comment to a new one. The console has separate edit code, because its
+ * documents have no comments and its editor needs minimal edits for undo.
  */
 
 const endOf = ({ offset, length }: Node): number => offset + length;
 
-/** The position of the comma after a part, skipping comments; -1 when there is none. */
+/** Returns the offset of the next comma, skipping comments, or -1 if the next token is not a comma. */
 function commaBehind(text: string, offset: number): number {
   const scanner = createScanner(text, true);
   scanner.setPosition(offset);
@@ -17,13 +17,13 @@ function commaBehind(text: string, offset: number): number {
   return text[scanner.getTokenOffset()] === ',' ? scanner.getTokenOffset() : -1;
 }
 
-/** The position after a comment at the end of the line, if nothing else follows there. */
+/** Returns the offset after a trailing comment, if the rest of the line is one. */
 function endOfRemark(text: string, offset: number): number {
   const remark = /^[ \t]*(?:\/\/[^\n]*|(?:\/\*(?:(?!\*\/).)*\*\/[ \t]*)+(?=\n|$))/.exec(text.slice(offset));
   return offset + (remark?.[0].length ?? 0);
 }
 
-/** Removes one member or item. Comments above it stay. */
+/** Removes one field or array item. Comments above it are kept. */
 export function removePart(text: string, parent: Node, place: number): string {
   const parts = parent.children ?? [];
   const [part, previous] = [parts[place], parts[place - 1]];
@@ -36,12 +36,12 @@ export function removePart(text: string, parent: Node, place: number): string {
   if (isAloneOnLine) [start, end] = [lineStart, end + 1];
   else end += /^[ \t]*/.exec(text.slice(end))?.[0].length ?? 0;
   const rest = text.slice(0, start) + text.slice(end);
-  // When the last part goes, the comma before it has to go too.
+  // When the last child is removed, remove the comma before it too.
   const left = comma < 0 && previous ? commaBehind(text, endOf(previous)) : -1;
   return left < 0 ? rest : rest.slice(0, left) + rest.slice(left + 1).replace(/^ +(?=[}\]])/, ' ');
 }
 
-/** Adds members or items after the first `count`. `write` gets the position where they begin, to indent them. */
+/** Inserts fields or items after the first `count` children. `write` receives the offset to use for indentation. */
 export function addBehind(
   text: string,
   parent: Node,
@@ -55,7 +55,7 @@ export function addBehind(
   const lineStart = text.lastIndexOf('\n', (first ?? parent).offset - 1) + 1;
   const outer = /^[ \t]*/.exec(text.slice(lineStart))?.[0] ?? '';
   const margin = first ? outer : outer + (/^[ \t]+(?=\S)/m.exec(text)?.[0] ?? '  ');
-  // In a list on one line, the new part has the indentation of that line.
+  // In a single-line list, the new child takes the indentation of that line.
   const written = write((first ?? parent).offset).map((part) => part.replaceAll(`\n${outer}`, `\n${margin}`));
   const comma = previous ? commaBehind(text, endOf(previous)) : -1;
   if (!previous) {
@@ -72,7 +72,7 @@ export function addBehind(
   }
   const at = endOfRemark(text, comma < 0 ? endOf(previous) : comma + 1);
   const remark = text.slice(comma < 0 ? endOf(previous) : comma + 1, at);
-  // What stands behind `//` on the same line would be part of the comment.
+  // Anything after `//` on the same line would become part of the comment.
   const lead = hasLines || remark.trimStart().startsWith('//') ? `\n${margin}` : ' ';
   const before = comma < 0 ? `${text.slice(0, endOf(previous))},${remark}` : text.slice(0, at);
   return before + lead + written.join(`,${lead}`) + (next ? ',' : '') + text.slice(at);

@@ -21,13 +21,13 @@ const changed = (change: (value: Record<string, JsonValue>) => void): string => 
   return jsonFile.edit(text, value);
 };
 
-describe('a file of JSON', () => {
-  it('has comments and trailing commas, and numbers as they are written', () => {
+describe('jsonFile', () => {
+  it('accepts comments and trailing commas, and preserves number literals', () => {
     const read = jsonFile.read('// one\n{"a": [1.50, 9223372036854775807,], /* two */ "b": "// no", }');
     expect(jsonText(read)).toBe('{"a":[1.50,9223372036854775807],"b":"// no"}');
   });
 
-  it('changes where the value did, and each comment stays with its line', () => {
+  it('edits only the changed values, and keeps each comment on its line', () => {
     expect(jsonFile.edit(text, jsonFile.read(text))).toBe(text);
     expect(changed((value) => (value['port'] = 9090))).toBe(text.replace('8080', '9090'));
     expect(changed((value) => delete value['old'])).toBe(text.replace(/ {2}"old".*\n/, ''));
@@ -39,7 +39,7 @@ describe('a file of JSON', () => {
     expect(added).toBe(text.replace('"a",', '"a", "c",').replace('1.0 // stays last\n', `1.0, ${fresh}`));
   });
 
-  it('adds and removes several members at once, and leaves the lines of the others', () => {
+  it('adds and removes several fields at once without touching other lines', () => {
     const before = '{\n  "a": 1, // one\n  "b": 2,\n  // of c\n  "c": 3,\n  "d": 4 // four\n}\n';
     expect(jsonFile.edit(before, { a: 1, c: 3 })).toBe('{\n  "a": 1, // one\n  // of c\n  "c": 3\n}\n');
     expect(jsonFile.edit(before, { a: 1, b: 2, c: 3, d: 4, e: 5, f: [6] })).toBe(
@@ -51,18 +51,18 @@ describe('a file of JSON', () => {
     ['{ "a": 1, // first\n  "b": 2 // second\n}', { a: 1, b: 2, c: 3 }, '2, // second\n"c": 3\n}'],
     ['[80, // http\n443 // https\n]', [80, 443, 8443], '443, // https\n8443\n]'],
     ['[80, // http\n443]', [80, 8080, 443], '[80, // http\n8080,\n443]'],
-  ])('puts nothing new into a comment: %j', (before, after, end) => {
+  ])('does not insert into a comment in %j', (before, after, end) => {
     const edited = jsonFile.edit(before, after);
     expect(jsonText(jsonFile.read(edited))).toBe(JSON.stringify(after));
     expect(edited).toContain(end);
   });
 
-  it('reads as the new value after any change', () => {
+  it('parses to the new value after any edit', () => {
     const property = fc.property(fc.jsonValue(), fc.jsonValue(), fc.boolean(), (before, after, isInline) => {
       const written = isInline ? JSON.stringify(before) : jsonFile.write(before as JsonValue);
       const edited = jsonFile.edit(written, after as JsonValue);
       expect(isSameJsonValue(jsonFile.read(edited), after as JsonValue)).toBe(true);
-      // Strict readers take it too.
+      // A strict JSON parser accepts it too.
       JSON.parse(edited);
     });
     fc.assert(property, { numRuns: cases(300) });
@@ -74,7 +74,7 @@ describe('a file of JSON', () => {
     ['{"a": 1,\n "b": {"c": 1,\n "c": 2}}', 2, '/b/c is a member name that appears twice'],
     ['{"a": 1,\n,}', 2, 'found ","'],
     ['# a\n{}', 1, 'Comments'],
-  ])('says what is wrong, and where: %j', (wrong, line, message) => {
+  ])('reports the error and line for %j', (wrong, line, message) => {
     const refused = expect(() => jsonFile.read(wrong));
     refused.toThrow(Mistake);
     refused.toThrow(expect.objectContaining({ line, message: expect.stringContaining(message) as string }) as Error);

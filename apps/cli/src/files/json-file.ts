@@ -14,7 +14,7 @@ import type { FileFormat } from './file-format';
 import { addBehind, removePart } from './json-edits';
 import { lineAt, Mistake, notBetweenLines, isReadAs } from './file-format';
 
-/** Deeper than any node accepts. */
+/** Deeper than the server accepts. */
 const limits = { maxDepth: 1_000 };
 
 /** JSON, with comments and trailing commas. */
@@ -35,7 +35,7 @@ export const jsonFile: FileFormat = {
   edit(text, value) {
     const { patch } = diffJson(jsonFile.read(text), value, { maxBytes: Infinity });
     let edited = text;
-    // The text is read once for operations that do not move each other's places.
+    // Batch operations that do not shift each other's offsets, so that the text is parsed once per batch.
     for (let at = 0; at < patch.length;) {
       const end = patch.findIndex((operation, index) => index > at && !isTogether(patch[at], operation));
       const some = patch.slice(at, end < 0 ? patch.length : end);
@@ -55,7 +55,7 @@ export const jsonFile: FileFormat = {
   },
 };
 
-/** Replaces comments and trailing commas by spaces, so that all positions stay the same. */
+/** Replaces comments and trailing commas with spaces, which preserves all offsets. */
 function withoutExtras(text: string): string {
   const scanner = createScanner(text, false);
   const extras: { readonly at: number; readonly end: number }[] = [];
@@ -70,7 +70,7 @@ function withoutExtras(text: string): string {
     if (/^\/[/*]/.test(token)) extras.push({ at, end });
     else {
       if ((token === '}' || token === ']') && comma >= 0) extras.push({ at: comma, end: comma + 1 });
-      // A comma without a value before it is a mistake, which the parser reports.
+      // Keep a comma that has no value before it, so that the parser reports it.
       comma = token === ',' && !/^[[{,]?$/.test(before) ? at : -1;
       before = token;
     }
@@ -99,14 +99,16 @@ function replaceValues(text: string, operations: readonly PatchOperation[]): str
 
 const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/'));
 
-/** Replaced values, or members of one object. Items of a list are moved by others. */
+/**
+ * Replacements can be batched, and so can fields of one object. Array operations cannot, because they shift indexes.
+ */
 function isTogether(first: PatchOperation | undefined, other: PatchOperation): boolean {
   if (first?.op !== other.op) return false;
   if (other.op === 'replace') return true;
   return parentOf(first.path) === parentOf(other.path) && ![first, other].some(({ path }) => /[/]\d+$/.test(path));
 }
 
-/** Adds or removes one item of a list, or members of one object. */
+/** Adds or removes one array item, or several fields of one object. */
 function changeParts(text: string, operations: readonly PatchOperation[]): string {
   const [{ op, path } = { op: 'remove', path: '' }] = operations;
   const parent = nodeAt(treeOf(text), (tokensOf(path) ?? []).slice(0, -1));
@@ -128,17 +130,17 @@ function changeParts(text: string, operations: readonly PatchOperation[]): strin
 
 function treeOf(text: string): Node {
   const tree = parseTree(text, [], { allowTrailingComma: true });
-  if (!tree) throw new Mistake('The file is empty: a JSON value is expected.');
+  if (!tree) throw new Mistake('The file is empty. Expected a JSON value.');
   return tree;
 }
 
 function nodeAt(tree: Node, tokens: readonly string[]): Node {
   const node = findNodeAtLocation(tree, pathIn(tree, tokens));
-  if (!node) throw new Error(`There is nothing at /${tokens.join('/')}`);
+  if (!node) throw new Error(`No value at /${tokens.join('/')}`);
   return node;
 }
 
-/** In an array a token is a number. */
+/** Converts pointer tokens to a jsonc-parser path, where array indexes are numbers. */
 function pathIn(tree: Node, tokens: readonly string[]): (string | number)[] {
   const path: (string | number)[] = [];
   for (const token of tokens) path.push(findNodeAtLocation(tree, path)?.type === 'array' ? Number(token) : token);
@@ -150,7 +152,7 @@ const placeOf = (parent: Node, token: string): number =>
     ? Number(token)
     : (parent.children ?? []).findIndex(({ children }) => children?.[0]?.value === token);
 
-/** The text of a value at this position, indented as the file is. */
+/** Serializes a value with the indentation that the file uses at this offset. */
 function textWithin(text: string, offset: number, value: JsonValue): string {
   const line = text.slice(text.lastIndexOf('\n', offset - 1) + 1, offset);
   const margin = /^[ \t]*/.exec(line)?.[0] ?? '';

@@ -1,7 +1,7 @@
 import { readlinkSync, realpathSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 
-/** The file that a write to `path` reaches. Unlike `realpath`, this also follows a link whose target does not exist yet. */
+/** Resolves the file that a write to `path` would reach. Unlike `realpath`, this also follows dangling symlinks. */
 export function linkTarget(path: string): string {
   try {
     return realpathSync.native(path);
@@ -9,7 +9,7 @@ export function linkTarget(path: string): string {
     if ((error as NodeJS.ErrnoException).code !== 'ENOENT') return path;
   }
   try {
-    // A cycle of links fails above with ELOOP, so this recursion ends.
+    // A symlink cycle fails above with ELOOP, so this recursion terminates.
     return linkTarget(resolve(realpathSync.native(dirname(path)), readlinkSync(path)));
   } catch {
     return path;

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { parseStored } from '@config-guardian/values';
 import { propertiesText } from './properties-text';
 
-/** As `java.util.Properties` documents it: one line has one property, without comments here. */
+/** Parses properties as documented by `java.util.Properties`, assuming one per line and no comments. */
 function propertiesIn(text: string): Readonly<Record<string, string>> {
   const plain = (part: string): string =>
     part.replace(/\\(?:u([0-9A-F]{4})|(.))/g, (_, code: string | undefined, char: string) =>
@@ -21,8 +21,8 @@ function propertiesIn(text: string): Readonly<Record<string, string>> {
   );
 }
 
-describe('Java properties', () => {
-  it('have what is nested by its path, and every digit', () => {
+describe('propertiesText', () => {
+  it('flattens nested values and keeps numbers at full precision', () => {
     const text =
       '{"port":80,"id":9223372036854775807,"none":null,"limits":{"burst":5,"off":{}},"hosts":["a",{"b":true}],"é":"ü"}';
     expect(propertiesText(parseStored(text))).toBe(
@@ -30,7 +30,7 @@ describe('Java properties', () => {
     );
   });
 
-  it('are read as they were meant', () => {
+  it('round-trips any string', () => {
     const texts = fc.string({ unit: fc.constantFrom(...'ab =:#!\\\n\r\tüé🎈') });
     fc.assert(
       fc.property(fc.dictionary(texts, texts), (given) => {
@@ -41,6 +41,6 @@ describe('Java properties', () => {
 
   it.each([
     ['[1]', 'Only an object can be written as properties.'],
-    ['{"a.b":1,"a":{"b":2}}', 'Two values would be the property a.b.'],
-  ])('cannot hold %s', (text, message) => expect(() => propertiesText(parseStored(text))).toThrow(message));
+    ['{"a.b":1,"a":{"b":2}}', 'Two values map to the same property, a.b.'],
+  ])('rejects %s', (text, message) => expect(() => propertiesText(parseStored(text))).toThrow(message));
 });

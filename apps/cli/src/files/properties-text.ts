@@ -3,15 +3,14 @@ import type { JsonValue } from '@config-guardian/values';
 import { Mistake } from './file-format';
 
 /**
- * Writes Java properties. A value within another one is `limits.burst=5`, an item of a list `hosts[0]=a`, as Spring reads
- * them. Only ASCII, because old readers take the file for Latin-1 and new ones for UTF-8. Throws `Mistake` for what they
- * cannot hold.
+ * Writes Java properties, flattened as Spring expects: `limits.burst=5` and `hosts[0]=a`. The output is pure ASCII,
+ * because old readers assume Latin-1 and new ones UTF-8. Throws if the value cannot be represented.
  */
 export function propertiesText(value: JsonValue): string {
   if (!isJsonObject(value)) throw new Mistake('Only an object can be written as properties.');
   const entries = new Map<string, string>();
   const add = (name: string, text: string): void => {
-    if (entries.has(name)) throw new Mistake(`Two values would be the property ${name}.`);
+    if (entries.has(name)) throw new Mistake(`Two values map to the same property, ${name}.`);
     entries.set(name, text);
   };
   const waiting: (readonly [name: string, value: JsonValue])[] = Object.entries(value).reverse();

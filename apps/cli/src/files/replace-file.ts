@@ -4,8 +4,7 @@ import { linkTarget } from './link-target';
 import { reasonOf } from './system-error';
 
 /**
- * Replaces the file in one step: it has the old text or the new one, never a part. Symbolic links and permissions stay.
- * Throws an error with the code of the file system when the disk refuses.
+ * Replaces a file atomically, preserving symlinks and permissions. A thrown error keeps the file system's error code.
  */
 export function replaceFile(path: string, text: string | Buffer, mode?: number): void {
   const target = linkTarget(path);
@@ -22,7 +21,7 @@ export function replaceFile(path: string, text: string | Buffer, mode?: number):
   }
 }
 
-/** Node's message names the temporary file, which the user does not know, or none. */
+/** Node's message names the temporary file or no file at all, so name the user's file instead. */
 function unwritten(path: string, error: NodeJS.ErrnoException): Error {
-  return Object.assign(new Error(`${path} cannot be written: ${reasonOf(error)}.`), { code: error.code });
+  return Object.assign(new Error(`Cannot write ${path}: ${reasonOf(error)}.`), { code: error.code });
 }

@@ -35,7 +35,7 @@ mail:
 queue: *common
 `;
 
-/** The file after a change, as the lines that went (-) and came (+). */
+/** Applies a change and returns the removed (-) and added (+) lines. */
 function changed(change: (value: Members) => void, text = chart): readonly string[] {
   const value = yamlFile.read(text) as Members;
   change(value);
@@ -55,21 +55,21 @@ function changed(change: (value: Members) => void, text = chart): readonly strin
 const inside = (value: JsonValue | undefined): Members => value as Members;
 const items = (value: JsonValue | undefined): JsonValue[] => value as JsonValue[];
 
-describe('an edit of YAML', () => {
+describe('yamlFile.edit', () => {
   it.each<[string, (value: Members) => void, readonly string[]]>([
     ['replaces one value', (value) => (inside(value['image'])['tag'] = 'v2'), ['-    tag: v1.2.3', '+    tag: v2']],
     [
-      'keeps quotes, and the remark behind the value',
+      'keeps quotes and the trailing comment',
       (value) => (inside(value['image'])['repository'] = 'shop'),
       ['-    repository: "registry.example.com/shop"   # mirrored', '+    repository: "shop"   # mirrored'],
     ],
-    ['adds a member', (value) => (inside(value['image'])['pull'] = 'Always'), ['+    pull: Always']],
+    ['adds a field', (value) => (inside(value['image'])['pull'] = 'Always'), ['+    pull: Always']],
     [
-      'adds members of members, indented as the file is',
+      "adds nested fields with the file's indentation",
       (value) => (inside(value['image'])['auth'] = { user: 'shop', groups: ['a', { b: 1 }] }),
       ['+    auth:', '+        user: shop', '+        groups:', '+          - a', '+          - b: 1'],
     ],
-    ['removes a member', (value) => delete inside(value['image'])['tag'], ['-    tag: v1.2.3']],
+    ['removes a field', (value) => delete inside(value['image'])['tag'], ['-    tag: v1.2.3']],
     [
       'fills an empty mapping',
       (value) => (value['resources'] = { cpu: 1 }),
@@ -81,7 +81,7 @@ describe('an edit of YAML', () => {
       ['+- name: "no"', '+  value: null'],
     ],
     [
-      'removes the first item, and leaves the others as they are',
+      'removes the first item without touching the others',
       (value) => items(value['env']).shift(),
       ['--   name: LOG   # of the server', '-    value: info'],
     ],
@@ -100,23 +100,19 @@ describe('an edit of YAML', () => {
       ],
     ],
     [
-      'changes a list in brackets where it stands',
+      'edits a flow sequence in place',
       (value) => (value['hosts'] = ['a.example.com', 'c, d', 'e']),
       ["-hosts: [a.example.com, 'b.example.com']", "+hosts: [a.example.com, 'c, d', e]"],
     ],
-    ['changes a line of a block', (value) => (value['script'] = 'set -e\n\nstop\n'), ['-    run', '+    stop']],
+    ['changes a line of a block scalar', (value) => (value['script'] = 'set -e\n\nstop\n'), ['-    run', '+    stop']],
     [
-      'replaces an alias that has to differ from its anchor',
+      'expands an alias that must differ from its anchor',
       (value) => (value['queue'] = { retries: 3, wait: '9s' }),
       ['-queue: *common', '+queue:', '+    retries: 3', '+    wait: 9s'],
     ],
+    ['overrides a merged field', (value) => (inside(value['mail'])['retries'] = 1), ['+    retries: 1']],
     [
-      'gives a member of a merge a value of its own',
-      (value) => (inside(value['mail'])['retries'] = 1),
-      ['+    retries: 1'],
-    ],
-    [
-      'writes out a merge of which a member goes',
+      'expands a merge when one of its fields is removed',
       (value) => delete inside(value['mail'])['wait'],
       ['-    <<: *common', '-    port: 25', '+    port: 25', '+    retries: 3'],
     ],
@@ -124,7 +120,7 @@ describe('an edit of YAML', () => {
     expect(changed(change)).toEqual(lines);
   });
 
-  it('takes names and texts that mean something else in YAML', () => {
+  it('handles names and strings that have a special meaning in YAML', () => {
     const odd = { '<<': 1, ' x\ny': 2, '- a': 3, 'a: b': 4, '80': 5, '? x': 6, '': 7 };
     for (const [name, value] of Object.entries(odd)) {
       expect(changed((all) => (all[name] = value)).length).toBe(1);
@@ -134,7 +130,7 @@ describe('an edit of YAML', () => {
   });
 
   it.each([' a\n', '\n', 'a\n\n', '\ta', '  a\n b', '', '#', '\u00a0', '\u2028'])(
-    'gives the text %j back whole',
+    'round-trips the string %j',
     (text) => {
       for (const before of ['old\n', '|\n  old\n', '"old"', '{a: 1}\n', '- 1\n'])
         expect(yamlFile.read(yamlFile.edit(before, text))).toBe(text);
@@ -142,7 +138,7 @@ describe('an edit of YAML', () => {
     },
   );
 
-  it('says the new value and keeps all other lines, whatever is changed', () => {
+  it('produces the new value and keeps all other lines, for any change', () => {
     const name = fc.constantFrom('a', 'b', 'c', 'no', 'x y', '');
     const { value } = fc.letrec<{ value: JsonValue; some: JsonValue }>((tie) => ({
       some: fc.oneof(fc.constantFrom(1, true, null, 'text', 'a\nb\n', ' ', '#x', '[', 'a: b'), tie('value')),

@@ -18,20 +18,20 @@ import {
   writeWhole,
 } from './yaml-written';
 
-/** Scalars stay as they are written. */
+/** The failsafe schema leaves all scalars as strings. */
 const asWritten = { schema: 'failsafe', merge: true, uniqueKeys: false, prettyErrors: false } as const;
 
 /**
- * Changes `before`, which is what the text says, into `after`, and touches only the lines of what differs. An alias is
- * replaced by its value where it has to differ from its anchor. Gives a few candidates, the best first: whoever calls has to
- * read them back.
+ * Edits `text`, which parses to `before`, so that it parses to `after`, touching only the lines that differ. An alias
+ * is expanded where it must differ from its anchor. Yields several candidates, best first; the caller must verify each
+ * by parsing it.
  */
 export function* editedYaml(text: string, before: JsonValue, after: JsonValue): Generator<string> {
   const style = styleOf(text);
   const part = partAround(text, before, after);
   const [edited] = part ? editsOf(text.slice(part.from, part.to), part, style) : [];
   if (part && edited !== undefined) yield text.slice(0, part.from) + edited + text.slice(part.to);
-  // An anchor elsewhere may concern the part.
+  // Fall back to the whole text, because the fragment may depend on an anchor elsewhere.
   yield* editsOf(text, { before, after }, style);
 }
 
@@ -47,7 +47,7 @@ function* editsOf(
     const first = new YamlEditor(text, document, style, new Set());
     const edited = first.edit(before, after);
     if (edited !== undefined) yield edited;
-    // Whatever an alias stands for has changed with its anchor.
+    // Editing an anchor also changes its aliases, so try again with those aliases expanded.
     const anchors = first.changedAnchors();
     const apart = anchors.size > 0 ? new YamlEditor(text, document, style, anchors).edit(before, after) : undefined;
     if (apart !== undefined) yield apart;
@@ -65,7 +65,7 @@ interface Kept {
   readonly isKept: boolean;
 }
 
-/** The most cells of a table that lists are aligned by. */
+/** The maximum size of the table used to align two lists. */
 const budget = 4_000_000;
 
 class YamlEditor {
@@ -76,16 +76,16 @@ class YamlEditor {
     private readonly text: string,
     private readonly document: Document.Parsed,
     private readonly style: Style,
-    /** Aliases of these anchors are replaced by their values. */
+    /** Aliases of these anchors are expanded. */
     private readonly anchors: ReadonlySet<string>,
   ) {}
 
-  /** Undefined if the text has a form whose places cannot be told. */
+  /** Returns undefined if the text uses syntax whose positions cannot be determined. */
   edit(before: JsonValue, after: JsonValue): string | undefined {
     try {
       const node = this.document.contents as Node;
       const [begin = 0, end = 0] = node.range ?? [];
-      // A tag stands before the node, behind the comments.
+      // A tag precedes the node's range, so start right after the leading comments.
       const from = node.tag === undefined ? begin : (/^(?:[ \t]*(?:#.*)?\n)*/.exec(this.text)?.[0].length ?? 0);
       const whole = { name: undefined, start: from, valueFrom: from, lacksColon: false, end, node };
       if (!this.#changeParts(node, before, after)) this.#replaceWhole(whole, after);
@@ -102,7 +102,7 @@ class YamlEditor {
     return edited + this.text.slice(copied);
   }
 
-  /** The anchors of which a part was edited or removed. */
+  /** Returns the anchors whose content was edited or removed. */
   changedAnchors(): ReadonlySet<string> {
     const changed = new Set<string>();
     visit(this.document, {
@@ -135,7 +135,7 @@ class YamlEditor {
     else this.#replaceBehind(entry, column, after);
   }
 
-  /** Whether the node stays, and only its entries change. */
+  /** Edits a collection's entries in place. Returns false if the whole node must be replaced instead. */
   #changeParts(node: Node | null, before: JsonValue, after: JsonValue): boolean {
     if (isMap(node) && isJsonObject(before) && isJsonObject(after)) return this.#changeMembers(node, before, after);
     return isSeq(node) && isJsonArray(before) && isJsonArray(after) && this.#changeItems(node, before, after);
@@ -171,7 +171,7 @@ class YamlEditor {
     return this.#isSame(member(before, name) ?? null, member(after, name) ?? null);
   }
 
-  /** Whether a merge takes members from an anchor that was changed. */
+  /** Whether a merge key refers to a changed anchor. */
   #hasChangedAlias(entries: readonly Entry[]): boolean {
     const merged = entries.flatMap(({ name, node }) => (name === undefined ? [node] : []));
     const aliases = merged.flatMap((node) => (isSeq(node) ? (node.items as Node[]) : [node]));
@@ -206,7 +206,7 @@ class YamlEditor {
     return true;
   }
 
-  /** Comments above what is removed stay. */
+  /** Comments above the removed entries are kept. */
   #remove(judged: readonly Kept[], isInBrackets: boolean): void {
     for (let place = 0; place < judged.length; place++) {
       const from = place;
@@ -235,7 +235,7 @@ class YamlEditor {
     }
     const from = this.#nextLine(previous.end, previous.start);
     const written = ' '.repeat(column) + this.#line(column, name, value);
-    // The last line of a file may lack its end.
+    // The last line of a file may have no line break.
     const lead = from > 0 && this.text[from - 1] !== '\n' ? '\n' : '';
     this.#edits.push({ from, to: from, written: lead === '' ? `${written}\n` : lead + written });
   }
@@ -256,7 +256,7 @@ class YamlEditor {
     this.#edits.push({ from: valueFrom, to: end, written: lead + writeInBrackets(value) });
   }
 
-  /** The remark behind the name, or behind the value on the same line, stays there. */
+  /** Replaces the value of a block entry, keeping a trailing comment on its first line. */
   #replaceBehind({ name, valueFrom, end, node }: Entry, column: number, value: JsonValue): void {
     const sign = this.text[valueFrom - 1] === '-' && name === undefined ? '-' : ':';
     const [first = '', ...others] = writeBehind(sign, value, column, this.style).split('\n');
@@ -275,7 +275,7 @@ class YamlEditor {
     });
   }
 
-  /** What the whole file says, between the comments above and below. */
+  /** Replaces the whole document, keeping the comments above and below it. */
   #replaceWhole({ start, end, node }: Entry, value: JsonValue): void {
     const isInBrackets = isCollection(node) && node.flow === true;
     const written = isInBrackets ? writeInBrackets(value) : writeWhole(value, this.style).replace(/\n$/, '');
@@ -291,7 +291,7 @@ class YamlEditor {
   #columnOf = (offset: number): number => offset - this.#lineStart(offset);
   #isFirstOnLine = (offset: number): boolean => this.text.slice(this.#lineStart(offset), offset).trim() === '';
 
-  /** Where the line after a part begins. The end of a block of text is there already. */
+  /** Returns the start of the line after a node. A block scalar already ends there. */
   #nextLine(end: number, start: number): number {
     if (end > start && this.text[end - 1] === '\n') return end;
     return Math.min(this.#lineEnd(end) + 1, this.text.length);

@@ -1,17 +1,17 @@
 import type { Node, Pair, YAMLMap, YAMLSeq } from 'yaml';
 import { isAlias, isCollection, isMap, isScalar } from 'yaml';
 
-/** A member of a mapping or an item of a list, with its places in the text. */
+/** A mapping field or sequence item, with its offsets in the text. */
 export interface Entry {
-  /** The name of a member; undefined for items, and for `<<`. */
+  /** The field name. Undefined for sequence items and for the merge key `<<`. */
   readonly name: string | undefined;
-  /** Where the name or the dash begins. */
+  /** The offset of the name or dash. */
   readonly start: number;
-  /** Behind the colon or the dash. An item in brackets begins here. */
+  /** The offset after the colon or dash, or the start of an item in a flow sequence. */
   readonly valueFrom: number;
   /** Whether the colon is missing, as in `{a}`. */
   readonly lacksColon: boolean;
-  /** Behind the last character of the value, without a comment. */
+  /** The offset after the value, excluding any comment. */
   readonly end: number;
   readonly node: Node | null;
 }
@@ -24,7 +24,10 @@ interface ItemToken {
 
 const silent: ReadonlySet<string> = new Set(['space', 'newline', 'comment', 'comma']);
 
-/** The text must have been parsed with `keepSourceTokens`. Throws `NoPlaces` for forms that hardly anybody writes. */
+/**
+ * The text must have been parsed with `keepSourceTokens`. Throws `UnsupportedSyntaxError` for rare forms such as
+ * complex keys.
+ */
 export function entriesOf(collection: YAMLMap | YAMLSeq): readonly Entry[] {
   const { items: tokens = [] } = (collection.srcToken ?? {}) as { readonly items?: readonly ItemToken[] };
   if (isMap(collection)) return collection.items.map((pair) => memberAt(pair as Pair<Node, Node | null>));
@@ -36,7 +39,7 @@ export function entriesOf(collection: YAMLMap | YAMLSeq): readonly Entry[] {
   });
 }
 
-/** Thrown when an entry has no place that can be told. */
+/** Thrown when an entry's offsets cannot be determined. */
 export class NoPlaces extends Error {}
 
 function memberAt({ key, value, srcToken }: Pair<Node, Node | null>): Entry {
@@ -56,7 +59,7 @@ function memberAt({ key, value, srcToken }: Pair<Node, Node | null>): Entry {
   };
 }
 
-/** An anchor or a tag stands before the node. */
+/** An anchor or tag precedes the node's range. */
 const startOf = (node: Node, before: readonly Token[] = []): number =>
   before.find(({ type }) => !silent.has(type))?.offset ?? node.range?.[0] ?? 0;
 
@@ -69,6 +72,6 @@ function endOf(node: Node | null, from: number): number {
   if (!node?.range) return from;
   if (isCollection(node) && !node.flow) return entriesOf(node as YAMLMap | YAMLSeq).at(-1)?.end ?? from;
   const [start, end] = node.range;
-  // A missing value is said to be on the next line.
+  // The parser places an empty value on the next line.
   return start === end ? from : end;
 }

@@ -25,35 +25,35 @@ const changed = (change: (value: Record<string, JsonValue>) => void): string => 
   return yamlFile.edit(text, value);
 };
 
-describe('a file of YAML', () => {
-  it('has comments, anchors and merges; numbers are as they are written, and dates are texts', () => {
+describe('yamlFile', () => {
+  it('supports comments, anchors and merge keys, preserves number literals, and reads dates as strings', () => {
     expect(jsonText(yamlFile.read(text))).toBe(
       '{"port":8080,"big":9223372036854775807,"hosts":["a","b"],"ratio":1.50,"base":{"retries":3},' +
         '"payment":{"retries":3,"when":"2026-01-31"}}',
     );
   });
 
-  it('keeps every other character when single values change', () => {
+  it('changes nothing else when scalars are edited', () => {
     const edited = changed((value) => Object.assign(value, { port: 9090, hosts: ['a', 'no'] }));
     expect(edited).toBe(text.replace('8080', '9090').replace('"b"', '"no"'));
   });
 
-  it('ends a block with a line break, without which PyYAML reads another text', () => {
+  it('ends a final block scalar with a line break, so that PyYAML reads the same string', () => {
     expect(yamlFile.edit('a: 1\nb: |\n  x', { a: 2, b: 'x\n' })).toBe('a: 2\nb: |\n  x\n');
   });
 
-  it('loses the tag of a value that is replaced', () => {
+  it('drops the tag of a replaced value', () => {
     expect(yamlFile.edit('# why\n!!float 7e-323 # small\n', 'x')).toBe('# why\nx # small\n');
   });
 
-  it('may have anchors within each other, as Compose files do', () => {
+  it('supports nested anchors, as in Compose files', () => {
     const services = Array.from({ length: 40 }, (_, n) => `s${n}: {<<: *all, env: [*env, *env, *env]}`).join('\n');
     const compose = `x: &log {driver: json}\ny: &env [*log, *log, *log]\nz: &all {a: *env, b: *env}\n${services}\n`;
     const env = Array(3).fill({ driver: 'json' });
     expect(yamlFile.read(compose)).toMatchObject({ s39: { a: env, b: env, env: [env, env, env] } });
   });
 
-  it('reads as the new value after any change', () => {
+  it('parses to the new value after any edit', () => {
     const property = fc.property(fc.jsonValue(), fc.jsonValue(), (before, after) => {
       const edited = yamlFile.edit(yamlFile.write(before as JsonValue), after as JsonValue);
       expect(isSameJsonValue(yamlFile.read(edited), after as JsonValue)).toBe(true);
@@ -77,7 +77,7 @@ describe('a file of YAML', () => {
     ['a: 1\n“b”: 2', 2, 'Typographic quotes'],
     ['a: 1\n<<<<<<< HEAD\nb: 2\n=======\nb: 3\n>>>>>>> ours', 2, 'A merge left this conflict marker'],
     ['# nothing', 1, 'There is no value: write null'],
-  ])('says what is wrong, and where: %j', (wrong, line, message) => {
+  ])('reports the error and line for %j', (wrong, line, message) => {
     const refused = expect(() => yamlFile.read(wrong));
     refused.toThrow(Mistake);
     refused.toThrow(expect.objectContaining({ line, message: expect.stringContaining(message) as string }) as Error);

@@ -6,10 +6,13 @@ import type { FileFormat } from './file-format';
 import { lineAt, Mistake, notBetweenLines, isReadAs } from './file-format';
 import { editedYaml } from './yaml-edits';
 
-/** Scalars stay as they are written. */
+/** The failsafe schema leaves all scalars as strings. */
 const asWritten = { schema: 'failsafe', merge: true, uniqueKeys: true, prettyErrors: false } as const;
 
-/** YAML with comments, anchors and merge keys. What other readers understand differently is refused, with the line. */
+/**
+ * YAML with comments, anchors and merge keys. Syntax that other parsers interpret differently is rejected with its line
+ * number.
+ */
 export const yamlFile: FileFormat = {
   read(text) {
     try {
@@ -24,7 +27,7 @@ export const yamlFile: FileFormat = {
     const before = yamlFile.read(text);
     if (isSameJsonValue(before, value)) return text;
     for (const edited of editedYaml(text, before, value)) {
-      // A text at the end of the file may need the line break that the file lacked.
+      // A string at the end of the file may need a final line break that the file did not have.
       const found = [edited, `${edited}\n`].find((each) => isReadAs(yamlFile, each, value));
       if (found !== undefined) return endsInBlock(found) ? `${found}\n` : found;
     }
@@ -48,7 +51,10 @@ function parse(text: string): Document.Parsed {
   return document;
 }
 
-/** Whether the text ends within a block that has a line break there to us, but to PyYAML only if the file has it. */
+/**
+ * Whether the text ends inside a block scalar without a final line break. Our parser adds one to the value, but PyYAML
+ * does not.
+ */
 function endsInBlock(text: string): boolean {
   if (text.endsWith('\n') || !/[|>]/.test(text)) return false;
   let node: unknown = parseDocument(text, asWritten).contents;

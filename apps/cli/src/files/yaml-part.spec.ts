@@ -24,24 +24,24 @@ last: 1
 
 const from = (start: string): string => text.slice(text.indexOf(start));
 
-describe('the part of a YAML text around a change', () => {
+describe('findFragment', () => {
   it.each([
     ['a value', 'port: 80', 'port: 81', '    port: 80\n'],
     ['an item', '- b', '- c', '    - b\n'],
-    ['a new item, with its neighbour', '- b', '- b\n    - c', '    - b\n'],
+    ['a new item and its neighbor', '- b', '- b\n    - c', '    - b\n'],
     [
-      'a new member, with the last one',
+      'a new field and the previous last one',
       'port: 25',
       'port: 25\n    tls: true',
       '    note: |\n      two\n\n      lines\n',
     ],
-    ['a removed member, with its neighbour', 'last: 1\n', '', from('services:')],
-  ])('has the lines of %s', (_, old, now, lines) => {
+    ['a removed field and its neighbor', 'last: 1\n', '', from('services:')],
+  ])('covers the lines of %s', (_, old, now, lines) => {
     const part = partAround(text, yamlFile.read(text), yamlFile.read(text.replace(old, now)));
     expect(part && text.slice(part.from, part.to)).toBe(lines);
   });
 
-  it('ends where indentation does not tell the entries', () => {
+  it('stops narrowing where indentation does not identify the entries', () => {
     const merged = 'a: &a {x: 1, z: 1}\nb:\n  <<: *a\n  y: 2\n';
     const [before, after] = [merged, merged.replace('2', '3')].map(yamlFile.read);
     expect(partAround(merged, before ?? null, after ?? null)).toMatchObject({ before: { b: { x: 1, y: 2, z: 1 } } });

@@ -1,7 +1,7 @@
 import type { JsonValue } from '@config-guardian/values';
 import { isJsonArray, isJsonObject, isSameJsonValue, member } from '@config-guardian/values';
 
-/** Neighbouring entries of a mapping or a list, and what they say before and after a change. */
+/** A run of adjacent entries in a mapping or sequence, with their values before and after a change. */
 export interface Part {
   readonly from: number;
   readonly to: number;
@@ -10,14 +10,14 @@ export interface Part {
 }
 
 interface Range {
-  /** The first and the last entry. */
+  /** The indexes of the first and last entry. */
   readonly first: number;
   readonly last: number;
 }
 
 /**
- * Narrows a change down to the lines of the entries around it: to parse all of a large file with its places takes a second.
- * Entries are told by their indentation alone, so what is edited in a part has to be read back with the whole text.
+ * Narrows a change down to the entries around it, because parsing a large file with source positions takes about a
+ * second. Entries are identified by indentation alone, so an edit must be verified by parsing the whole text.
  */
 export function partAround(text: string, before: JsonValue, after: JsonValue): Part | undefined {
   let found: Part | undefined;
@@ -36,7 +36,7 @@ export function partAround(text: string, before: JsonValue, after: JsonValue): P
   return found;
 }
 
-/** The value of a member whose entries begin on the next line. */
+/** Descends into a field whose entries start on the next line. */
 function belowName(text: string, { from, to, before, after }: Part, name: string): Part | undefined {
   const [old, now] = [isJsonObject(before) && member(before, name), isJsonObject(after) && member(after, name)];
   const areAlike = (isJsonObject(old) && isJsonObject(now)) || (isJsonArray(old) && isJsonArray(now));
@@ -47,7 +47,7 @@ function belowName(text: string, { from, to, before, after }: Part, name: string
 const namesOf = (value: JsonValue): readonly string[] =>
   typeof value === 'object' && value !== null ? Object.keys(value) : [];
 
-/** Where the lines of the entries begin, if each begins on a line of its own. */
+/** Returns the line offset of each entry, assuming that each starts on its own line. */
 function startsOf(text: string, { from, to, before }: Part): readonly number[] {
   const lines = text.slice(from, to);
   const column = /^( *)[^ #\n]/m.exec(lines.replace(/^---[ \t]*(?:#.*)?$/m, ''))?.[1]?.length ?? 0;
@@ -55,7 +55,7 @@ function startsOf(text: string, { from, to, before }: Part): readonly number[] {
   return [...lines.matchAll(new RegExp(`^ {${column}}${sign}`, 'gm'))].map(({ index }) => from + index);
 }
 
-/** The entries that a change concerns, with a neighbour on each side where some come or go. */
+/** Returns the range of changed entries, plus one neighbor on each side if entries are added or removed. */
 function rangeOf(before: JsonValue, after: JsonValue): Range | undefined {
   if (isJsonArray(before) && isJsonArray(after)) {
     const shorter = Math.min(before.length, after.length);
@@ -72,7 +72,7 @@ function rangeOf(before: JsonValue, after: JsonValue): Range | undefined {
   const first = names.findIndex((name) => !isStill(name));
   const last = names.findLastIndex((name) => !isStill(name));
   const wider = names.every((name) => Object.hasOwn(after, name)) ? 0 : 1;
-  // New members come behind the last one.
+  // New fields are added after the last one.
   if (Object.keys(after).some((name) => !Object.hasOwn(before, name)))
     return within(names.length, first < 0 ? names.length - 1 : first - wider, names.length - 1);
   return first < 0 ? undefined : within(names.length, first - wider, last + wider);

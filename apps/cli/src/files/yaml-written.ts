@@ -4,12 +4,12 @@ import { isJsonArray, isJsonObject, jsonText } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 import { yamlText } from '@config-guardian/values/yaml';
 
-/** How new lines are written, so that they look like those of the file. */
+/** The formatting of new lines, detected from the existing file. */
 export interface Style {
   readonly indent: number;
-  /** Whether the items of a list are further to the right than the name of the list. */
+  /** Whether sequence items are indented relative to their key. */
   readonly indentSeq: boolean;
-  /** Whether a text of several lines may be a block. What comes after it could become a part of it. */
+  /** Whether multi-line strings may be written as block scalars, which can absorb the lines that follow them. */
   readonly hasBlocks: boolean;
 }
 
@@ -24,8 +24,8 @@ export const isSingle = (value: JsonValue): boolean => !isJsonArray(value) && !i
 const isEmpty = (value: JsonValue): boolean => !isSingle(value) && Object.keys(value as object).length === 0;
 
 /**
- * What stands behind a colon or a dash at this column: ` 8080`, or a line break and the lines of a mapping. Behind a dash, a
- * mapping begins on the same line.
+ * Renders what follows a colon or dash at this column: ` 8080`, or a line break and a nested mapping. After a dash, a
+ * mapping starts on the same line.
  */
 export function writeBehind(sign: ':' | '-', value: JsonValue, column: number, style: Style): string {
   if (isEmpty(value) || (isSingle(value) && !(typeof value === 'string' && value.includes('\n'))))
@@ -34,7 +34,7 @@ export function writeBehind(sign: ':' | '-', value: JsonValue, column: number, s
   return lines.replace(/\n$/, '').replace(/\n(?=[^\n])/g, `\n${' '.repeat(column)}`);
 }
 
-/** A whole file, which ends with a line break. */
+/** Renders a whole document, ending with a line break. */
 export function writeWhole(value: JsonValue, { hasBlocks, ...style }: Style): string {
   const document = parseDocument(yamlText(value), { schema: 'failsafe' });
   if (!hasBlocks) quoteBlocks(document);
@@ -49,17 +49,20 @@ function quoteBlocks(document: Document): void {
   });
 }
 
-/** Within brackets, on one line. */
+/** Renders a value in flow style on one line. */
 export function writeInBrackets(value: JsonValue): string {
   if (isSingle(value) || isEmpty(value)) return writeSingle(value, 'PLAIN', true);
   const document = parseDocument(yamlText(value), { schema: 'failsafe' });
-  // A block cannot stand here.
+  // Block scalars are not allowed in flow style.
   quoteBlocks(document);
   const options = { lineWidth: 0, collectionStyle: 'flow', flowCollectionPadding: false } as const;
   return withoutOldBreaks(document.toString(options)).trimEnd();
 }
 
-/** Uses the quotes of the value before it. Without quotes it is written only if all readers take it for the same text. */
+/**
+ * Renders a scalar in the quoting style of the value that it replaces. Omits quotes only if every parser reads the same
+ * string.
+ */
 export function writeSingle(value: JsonValue, before: Scalar['type'], isInBrackets: boolean): string {
   if (typeof value !== 'string') return isEmpty(value) ? jsonText(value) : yamlText(value).trimEnd();
   const isPlain = (before === 'PLAIN' || before === undefined) && !(isInBrackets && /[,[\]{}]/.test(value));
@@ -69,20 +72,20 @@ export function writeSingle(value: JsonValue, before: Scalar['type'], isInBracke
 }
 
 const escaped = (char: string): string => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`;
-/** YAML 1.1 has more line breaks. They stand only in double quotes. */
+/** Escapes the extra line breaks of YAML 1.1. They only occur inside double quotes. */
 const withoutOldBreaks = (text: string): string => text.replace(/[\u0085\u2028\u2029]/g, escaped);
 
-/** Nobody sees some of these, and some readers do not accept them. */
+/** Characters that are invisible, or that some parsers reject. */
 const unprintable = /[\u007f-\u009f\u00ad\u200b-\u200f\u2028-\u202f\u2060\ufeff\ufffe\uffff]/g;
 const quoted = (text: string): string => JSON.stringify(text).replace(unprintable, escaped);
 
-/** The name of a member, as it stands before its colon. */
+/** Renders a mapping key. */
 export function writeName(name: string, isInBrackets: boolean): string {
   const [, written] = /^(.*): 1\n$/.exec(yamlText({ [name]: 1 })) ?? [];
   const isPlain = written !== undefined && !/^[?"'|>]/.test(written);
   return isPlain && !(isInBrackets && /[,[\]{}]/.test(name)) ? written : quoted(name);
 }
 
-/** Whether the node is a single value that stands on its own in the text. */
+/** Whether the node is a scalar with non-empty source text. */
 export const isWrittenScalar = (node: unknown): node is Scalar & { range: [number, number, number] } =>
   isScalar(node) && node.range != null && node.range[0] < node.range[1];

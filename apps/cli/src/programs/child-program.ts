@@ -6,9 +6,9 @@ import { stop } from '../command-line/stopped';
 import { printMessage } from '../command-line/terminal-text';
 import { ProcessTree } from './process-tree';
 
-export const tooManyVariables = 'All variables together are more than this machine passes to a program.';
+export const tooManyVariables = 'The environment variables are too large for this system to pass to a program.';
 
-/** Starts a program with the input and output of this one. `advice` is for too many variables. */
+/** Starts a program that inherits stdio. `advice` is appended to the error if the environment is too large. */
 export function startProgram(
   name: string,
   given: readonly string[],
@@ -25,10 +25,13 @@ export function startProgram(
 
 /** Every system allows this many bytes of arguments and variables. */
 const safeBytes = 30_000;
-/** Covers the program's full path and the marker of its process tree. */
+/** Room for the program's full path and its process tree marker. */
 const reserveBytes = 4_200;
 
-/** The limit depends on the system and on the stack size, so this starts an idle shell with arguments of the same size. */
+/**
+ * The limit depends on the system and the stack size, so probe it by starting a no-op shell with arguments of the same
+ * size.
+ */
 export function fitsInEnvironment(command: readonly string[], variables: NodeJS.ProcessEnv): boolean {
   const texts = [...command, ...Object.entries(variables).map(([name, value]) => `${name}=${value}`)];
   const sizes = [reserveBytes, ...texts.map((text) => Buffer.byteLength(text))];
@@ -47,7 +50,7 @@ export async function endOfProgram(child: ChildProcess, name: string): Promise<n
     });
   } catch (error) {
     const isMissing = (error as NodeJS.ErrnoException).code === 'ENOENT';
-    printMessage(isMissing ? `There is no program "${name}".` : `"${name}" cannot be run: ${(error as Error).message}`);
+    printMessage(isMissing ? `Command not found: ${name}` : `Cannot run "${name}": ${(error as Error).message}`);
     return isMissing ? 127 : 126;
   }
 }

@@ -3,7 +3,10 @@ import type { JsonValue } from '@config-guardian/values';
 import { environmentOf } from '../files/env-file';
 import { isUnsafeVariable } from './unsafe-variables';
 
-/** Configs as environment variables, and the places of what cannot be one: `checkout#/limits`. */
+/**
+ * Configs converted to environment variables, with the paths of the fields that could not be converted, such as
+ * `checkout#/limits`.
+ */
 export interface ConfigVariables {
   readonly variables: Readonly<Record<string, string>>;
   readonly nested: readonly string[];
@@ -12,17 +15,17 @@ export interface ConfigVariables {
   readonly withNul: readonly string[];
   /** Fields that control how programs start. They are in `variables` unless `safeEnv` is set. */
   readonly unsafe: readonly string[];
-  /** Variables that two configs have with other values. That of the first one is in `variables`. */
+  /** Variables that two configs define with different values. `variables` has the first config's value. */
   readonly clashes: readonly { readonly name: string; readonly first: string; readonly other: string }[];
 }
 
-/** Linux starts no program with a longer variable, counting its name and two more bytes. */
+/** Linux refuses to start a program with a longer variable. The limit includes the name and two extra bytes. */
 const longestBytes = process.platform === 'linux' ? 128 * 1024 : Infinity;
 
 const isTooLong = (name: string, text: string): boolean =>
   text.length * 3 > longestBytes - 1_000 && Buffer.byteLength(name) + Buffer.byteLength(text) + 2 > longestBytes;
 
-/** A member PORT of a config is the variable PORT. A config with a single value has its key for a name. */
+/** Turns each top-level field into a variable of the same name. A scalar config uses its key as the name. */
 export function configVariables(
   configs: Iterable<{ readonly key: string; readonly content: JsonValue }>,
   safeEnv: boolean,

@@ -16,9 +16,13 @@ interface Options {
 }
 
 export const typesCommand = (): Command =>
-  aCommand('types', 'write the types of all configs for TypeScript, from their schemas')
-    .option('--out <file>', 'where to', 'configs.ts')
-    .option('--check', 'write nothing; exit code 1 when the file is out of date')
+  aCommand('types', "Generate TypeScript types for a project's configs from their schemas", [
+    'cg types --out src/configs.ts',
+    '# In CI: fail if the file is out of date',
+    'cg types --out src/configs.ts --check',
+  ])
+    .option('--out <file>', 'Output file', 'configs.ts')
+    .option('--check', 'Do not write the file; exit with 1 if it is out of date')
     .action(
       running(async ({ api, out, chosenProject }, { out: file, check }: Options) => {
         const { id, name } = await chosenProject();
@@ -26,18 +30,19 @@ export const typesCommand = (): Command =>
         const schemas = await schemasOf(api, new Set(configs.map(({ schemaId }) => schemaId)));
         const text = await writeTypes(configs, schemas);
         if (existsSync(file) && readFileSync(file, 'utf8').replaceAll('\r\n', '\n') === text)
-          return out.tell(`${file} is what ${name} has.`);
-        if (check) stop('differs', `${file} is not what ${name} has. cg types --out ${file} writes it.`);
+          return out.tell(`${file} is up to date with ${name}.`);
+        if (check)
+          stop('differs', `${file} is out of date with ${name}. To regenerate it, run: cg types --out ${file}`);
         makeFolder(dirname(file));
         replaceFile(file, text);
-        out.tell(`Wrote the types of ${name} to ${file}.`);
+        out.tell(`Wrote the types for ${name} to ${file}.`);
       }),
     );
 
-/** Reads these schemas and all that they refer to. */
+/** Fetches the given schemas and all schemas that they reference. */
 async function schemasOf(api: Api, ids: Set<string>): Promise<readonly StoredSchema[]> {
   const schemas: StoredSchema[] = [];
-  // The loop also visits ids that it adds.
+  // The loop also visits the IDs that it adds.
   for (const id of ids) {
     const schema = await api.get<StoredSchema & { references: readonly { schemaId: string }[] }>(`/v1/schemas/${id}`);
     for (const { schemaId } of schema.references) ids.add(schemaId);

@@ -1,13 +1,14 @@
 import { accessSync, constants } from 'node:fs';
 import { forwardedSignals } from '../command-line/signals';
 
-/** Holds the variables that the shell would drop or change, as JSON. Null stands for a variable that was not set. */
+/** Carries the variables that the shell would drop or change, as JSON. Null means that a variable was not set. */
 const savedVariable = 'CG_INIT_SAVED_ENV';
 const changedByShell = ['_', 'IFS', 'LINENO', 'OLDPWD', 'OPTIND', 'PPID', 'PS1', 'PS2', 'PS4', 'PWD', 'SHLVL'];
 
 /**
- * `wait` reaps every child of the shell, including orphans, and returns early after a trap. If the child exits just then,
- * only the last `wait` has its status; otherwise that one may fail with 127. A background job needs stdin passed explicitly.
+ * `wait` reaps every child of the shell, including orphans, and returns early after a trap. If the child exits at that
+ * moment, only the last `wait` gets its status; otherwise the last one may fail with 127. A background job needs stdin
+ * passed explicitly.
  */
 const initScript = `exec 3<&0
 "$@" <&3 3<&- &
@@ -23,9 +24,9 @@ exit $cg_code`;
 type Execve = (file: string, args: readonly string[], env: NodeJS.ProcessEnv) => never;
 
 /**
- * PID 1 inherits every orphan of a container and has to reap it, but Node can wait only for processes that it has spawned.
- * So as PID 1, `cg` replaces itself with a small init in /bin/sh, which starts `cg` again as its child. This function then
- * does not return. It does where that is impossible: see `initWarning`.
+ * PID 1 inherits every orphan in a container and must reap it, but Node can only wait for processes that it spawned. So
+ * as PID 1, `cg` replaces itself with a small /bin/sh init, which starts `cg` again as its child. In that case this
+ * function never returns. If the replacement is not possible, it returns; see `initWarning`.
  */
 export function runUnderInit(): void {
   restoreVariables();
@@ -34,7 +35,7 @@ export function runUnderInit(): void {
   const { execPath, execArgv, argv, env } = process;
   const unportable = Object.keys(env).filter((name) => !/^[A-Za-z_]\w*$/.test(name));
   const saved = Object.fromEntries([...changedByShell, ...unportable].map((name) => [name, env[name] ?? null]));
-  // The standalone build has its own path in place of a script's.
+  // In the standalone build, argv[1] repeats the executable's path instead of naming a script.
   const isStandalone = process.getBuiltinModule('node:sea').isSea();
   const command = [execPath, ...execArgv, ...argv.slice(isStandalone ? 2 : 1)];
   execve('/bin/sh', ['sh', '-c', initScript, 'cg-init', ...command], {
@@ -43,10 +44,11 @@ export function runUnderInit(): void {
   });
 }
 
-/** Set if `cg` is still PID 1 after `runUnderInit`. */
+/** Returns a warning if `cg` is still PID 1 after `runUnderInit`. */
 export const initWarning = (): string | undefined =>
   process.pid === 1
-    ? 'cg runs as PID 1 and cannot reap orphaned processes, which needs /bin/sh and Node 22.15 or later. Use an init, such as docker run --init.'
+    ? 'cg is running as PID 1 and cannot reap orphaned processes, which requires /bin/sh and Node 22.15 or later. ' +
+      'Use an init, such as docker run --init.'
     : undefined;
 
 function restoreVariables(): void {

@@ -4,19 +4,23 @@ import { itUnless } from '../../../../test/support/lacking';
 import { listProcesses, listWithPs } from './process-table';
 
 describe.each([
-  ['the list of this system', listProcesses],
-  ['the list of ps', listWithPs],
+  ['listProcesses', listProcesses],
+  ['listWithPs', listWithPs],
 ])('%s', (_, list) => {
-  itUnless(existsSync('/bin/ps') ? undefined : 'there is no /bin/ps', 'shows the ancestry and age of a process', () => {
-    const child = spawn('sleep', ['300'], { detached: true });
-    try {
-      const [own, found] = [process.pid, child.pid].map((pid) => list()?.find((entry) => entry.pid === pid));
-      expect(found).toMatchObject({ parent: process.pid, group: child.pid, session: child.pid });
-      expect(found?.name).toMatch(/sleep$/);
-      expect(own?.startedAt).toBeGreaterThan(0);
-      expect(found?.startedAt).toBeGreaterThanOrEqual(own?.startedAt ?? NaN);
-    } finally {
-      child.kill();
-    }
-  });
+  itUnless(
+    existsSync('/bin/ps') ? undefined : 'there is no /bin/ps',
+    'reports the parent, group and start time of a process',
+    () => {
+      const child = spawn('sleep', ['300'], { detached: true });
+      try {
+        const [own, found] = [process.pid, child.pid].map((pid) => list()?.find((entry) => entry.pid === pid));
+        expect(found).toMatchObject({ parent: process.pid, group: child.pid, session: child.pid });
+        expect(found?.name).toMatch(/sleep$/);
+        expect(own?.startedAt).toBeGreaterThan(0);
+        expect(found?.startedAt).toBeGreaterThanOrEqual(own?.startedAt ?? NaN);
+      } finally {
+        child.kill();
+      }
+    },
+  );
 });

@@ -10,7 +10,7 @@ export interface ProcessEntry {
   readonly session: number;
   /** The foreground process group of its terminal. */
   readonly foregroundGroup: number;
-  /** Only for comparisons: it tells a process from a later one with the same PID. */
+  /** Only for comparisons: it distinguishes a process from a later one with the same PID. */
   readonly startedAt: number;
 }
 
@@ -19,7 +19,7 @@ export function listProcesses(): readonly ProcessEntry[] | undefined {
   try {
     if (process.platform === 'win32') return undefined;
     if (process.platform !== 'linux') return listWithPs();
-    // A /proc that belongs to another PID namespace has PIDs that mean other processes here.
+    // If /proc belongs to another PID namespace, its PIDs refer to different processes.
     if (readlinkSync('/proc/self') !== String(process.pid)) return undefined;
     return readdirSync('/proc').flatMap((pid) => (/^\d+$/.test(pid) ? (entryOf(Number(pid)) ?? []) : []));
   } catch {
@@ -27,7 +27,7 @@ export function listProcesses(): readonly ProcessEntry[] | undefined {
   }
 }
 
-/** For macOS and the BSDs. Their `ps` shows no session ID, so the process group stands in for it. */
+/** For macOS and the BSDs. Their `ps` shows no session ID, so the process group is used instead. */
 export function listWithPs(): readonly ProcessEntry[] {
   const columns = ['pid', 'ppid', 'pgid', 'tpgid', 'state', 'lstart', 'comm'].flatMap((column) => ['-o', `${column}=`]);
   const options = { encoding: 'utf8', maxBuffer: Infinity, env: { LC_ALL: 'C' } } as const;
@@ -68,7 +68,7 @@ function isInMask(pid: number, signal: NodeJS.Signals, kinds: string): boolean {
   return [...masks].some(([, mask]) => ((BigInt(`0x${mask}`) >> BigInt(constants.signals[signal] - 1)) & 1n) === 1n);
 }
 
-/** Empty if the process has exited or may not be inspected. */
+/** Returns an empty string if the process has exited or cannot be inspected. */
 function readProc(pid: number, file: string): string {
   try {
     return readFileSync(`/proc/${pid}/${file}`, 'latin1');

@@ -22,9 +22,9 @@ export interface TreeOptions {
 }
 
 export interface StopOptions {
-  /** Between SIGTERM and SIGKILL. */
+  /** The time between SIGTERM and SIGKILL. */
   readonly timeoutMs: number;
-  /** Leaves processes running that have started a session of their own. */
+  /** Leaves processes running if they have started their own session. */
   readonly sparesDaemons?: boolean;
   readonly onTimeout?: () => void;
 }
@@ -49,7 +49,7 @@ export class ProcessTree {
     if (!sharesTerminal && this.child.pid !== undefined) this.#watchdog = startWatchdog(this.child.pid);
   }
 
-  /** Passes on a signal that `cg` has received. */
+  /** Forwards a signal that `cg` has received. */
   forward(signal: NodeJS.Signals): void {
     const table = listProcesses();
     const members = this.#members(table);
@@ -92,7 +92,7 @@ export class ProcessTree {
     return this.#members(listProcesses()).map(({ pid }) => Math.abs(pid));
   }
 
-  /** Ends the supervision. Members that still run are left alone, also when `cg` exits. */
+  /** Stops supervising. Members that are still running are left alone, even when `cg` exits. */
   async release(): Promise<void> {
     const watchdog = this.#watchdog;
     if (watchdog?.pid !== undefined && watchdog.kill('SIGKILL')) await once(watchdog, 'exit');
@@ -100,7 +100,7 @@ export class ProcessTree {
 
   #terminate(members: readonly ProcessEntry[]): void {
     if (this.#stopping.size === 0) return this.#signalAll(members, 'SIGTERM');
-    // Processes that a stopping member starts are a part of its shutdown.
+    // Processes started by a stopping member are part of its shutdown.
     const stopping = withDescendants(members, ({ pid }) => this.#stopping.has(pid));
     const others = members.filter((member) => !stopping.includes(member));
     this.#markStopping(others, 'SIGTERM');
@@ -125,7 +125,8 @@ export class ProcessTree {
     if (root === undefined) return [];
     const isRunning = exitCode === null && signalCode === null;
     if (!table) {
-      // Without a process table, one entry stands for the whole group, or for the command on a terminal.
+      // Without a process table, use one entry for the whole group, or for the command itself if it shares the
+      // terminal.
       const pid = this.#sharesTerminal ? root : -root;
       const exists = this.#sharesTerminal ? isRunning : send(pid, 0);
       return exists ? [{ pid, name: '', parent: 0, group: 0, session: root, foregroundGroup: 0, startedAt: 0 }] : [];
@@ -187,8 +188,9 @@ function send(pid: number, signal: NodeJS.Signals | 0): boolean {
 }
 
 /**
- * SIGKILL cannot be forwarded, and one for the group of `cg` does not reach the command's group. This shell blocks on a pipe
- * that closes when `cg` dies, and then kills that group. An image without a shell has no watchdog.
+ * SIGKILL cannot be forwarded, and sending it to the group of `cg` does not reach the command's group. This shell
+ * blocks on a pipe that closes when `cg` dies, and then kills the command's group. An image without a shell has no
+ * watchdog.
  */
 function startWatchdog(group: number): ChildProcess {
   const script = 'read -r line; kill -s KILL -- "-$1"';

@@ -6,14 +6,14 @@ import type { UsedSecret } from '../secrets/secrets';
 import { describePlaceOf } from '../secrets/secrets';
 
 /**
- * Stops where a program would get the name of a secret in place of its value, because people are told no values. A variable
- * that they have set themselves stays, and stands for the member of its name.
+ * Fails if the program would get an unresolved secret reference, because users cannot read secret values. A variable
+ * that the user has already set replaces the field of the same name.
  */
 export function requireValues(secrets: readonly UsedSecret[], { name }: Project, isMounted: boolean): void {
   const variableOf = ({ pointer }: UsedSecret): string | undefined => tokensOf(pointer)?.[0];
   const missing = secrets.filter((secret) => {
     if (isMounted) return true;
-    // Nested values are in no variable.
+    // Nested values do not become variables.
     return (tokensOf(secret.pointer)?.length ?? 0) < 2 && process.env[variableOf(secret) ?? ''] === undefined;
   });
   const [first] = missing;
@@ -23,11 +23,11 @@ export function requireValues(secrets: readonly UsedSecret[], { name }: Project,
   stop(
     'failed',
     hangingIndent([
-      `${missing.map(describePlaceOf).join(', ')} ${are}. Only services get ${own}: they read with the API key of ${name}.`,
-      'To run a program with the values, as a service does: cg agent --safe-env --restart',
+      `${missing.map(describePlaceOf).join(', ')} ${are}. Only services can read ${own}, using the API key of ${name}.`,
+      'To run a program with secrets resolved, use the agent: cg agent --safe-env --restart',
       ...(variable === undefined || isMounted
-        ? ['Name only configs without secrets.']
-        : [`To use a value of your own here, set the variable ${variable} before cg run.`]),
+        ? ['Or select only configs without secrets.']
+        : [`To use your own value, set the variable ${variable} before running cg run.`]),
     ]),
   );
 }

@@ -26,18 +26,25 @@ interface Options {
   readonly safeEnv?: true;
 }
 
-/** How long the remaining processes may take to exit after a signal has ended the command. */
+/** How long the remaining processes may take to exit after a signal has terminated the command. */
 const stopTimeoutMs = 30_000;
-const advice = 'Name only the configs that it needs: cg run KEY --safe-env -- ...';
+const advice = 'Select only the configs that it needs: cg run KEY --safe-env -- ...';
 
 export const runCommand = (): Command =>
-  aCommand('run', 'run a program with configs in its environment; ends with its exit code')
+  aCommand('run', 'Run a command with configs as environment variables, and exit with its exit code', [
+    'cg run checkout --safe-env -- npm start',
+    '# Pass nested values in a file',
+    'cg run checkout --safe-env --mount checkout.json -- node server.js',
+  ])
     .usage('[KEY...] [--safe-env] [--mount FILE] -- COMMAND [ARGUMENT...]')
-    .argument('[words...]', 'keys, by default all configs; behind -- the command')
-    .option('--safe-env', 'leave out variables that control how programs start, such as PATH and NODE_OPTIONS')
-    .option('--mount <file>', 'also write the configs to a file (.json or .yaml) that is there while it runs')
-    .addHelpText('after', '\nMember PORT of a config is variable PORT. Nested values are in the file of --mount.')
-    .addHelpText('after', '\nExample:\n  cg run checkout --safe-env -- npm start')
+    .argument('[words...]', 'Config keys (defaults to all), then -- and the command')
+    .option('--safe-env', 'Omit variables that control how programs start, such as PATH and NODE_OPTIONS')
+    .option(
+      '--mount <file>',
+      'Also write the configs to a .json, .yaml or .env file, which is removed when the command exits',
+    )
+    .addHelpText('after', '\nEach top-level field becomes a variable of the same name. Use --mount for nested values.')
+
     .action(
       running(async ({ api, out, chosenProject }, words: readonly string[], options: Options) => {
         const { mount, safeEnv } = options;
@@ -45,7 +52,7 @@ export const runCommand = (): Command =>
         const behind = given.includes('--') ? given.slice(given.indexOf('--') + 1) : [];
         const [name, ...rest] = behind;
         if (name === undefined)
-          stop('failed', 'Say what to run, behind --: cg run checkout --safe-env -- node server.js');
+          stop('failed', 'Specify the command after --, for example: cg run checkout --safe-env -- node server.js');
         const keys = words.slice(0, words.length - behind.length).map(requireKey);
         const project = await chosenProject();
         const configs = await readConfigs(api, project, keys);
@@ -62,7 +69,8 @@ export const runCommand = (): Command =>
           if (mount !== undefined) rmSync(mount, { force: true });
         }
         process.exitCode = end.code;
-        // A shell reports the same code for this. Unlike the code, systemd counts it as a clean stop, and a script stops too.
+        // A shell reports the same exit code either way, but dying from the signal lets systemd count it as a clean
+        // stop, and stops a calling script too.
         if (end.signal === 'SIGTERM' || end.signal === 'SIGINT') dieBySignal(end.signal);
       }),
     );
@@ -79,37 +87,45 @@ function variablesOf(
   if (clash)
     stop(
       'failed',
-      `${clash.first} and ${clash.other} both have ${clash.name}, with other values. Name the one that you mean: cg run ${clash.other} --safe-env -- ...`,
+      `${clash.first} and ${clash.other} define ${clash.name} with different values. Select one of them: cg run ` +
+        `${clash.other} --safe-env -- ...`,
     );
   if (long.length > 0 && !isMounted)
-    stop('failed', `Too long for the environment of a program: ${long.join(', ')}. --mount FILE gives them as a file.`);
-  if (long.length > 0) out.tell(`Only in the file, because they are too long for variables: ${long.join(', ')}.`);
+    stop(
+      'failed',
+      `Too long for an environment variable: ${long.join(', ')}. Use --mount FILE to pass them in a file.`,
+    );
+  if (long.length > 0)
+    out.tell(`Written only to the file because they are too long for variables: ${long.join(', ')}.`);
   if (withNul.length > 0 && !isMounted)
     stop(
       'failed',
       `A variable cannot contain a NUL character: ${withNul.join(', ')}. Correct the value, or use --mount FILE.`,
     );
-  if (withNul.length > 0) out.tell(`Only in the file, because they contain a NUL character: ${withNul.join(', ')}.`);
+  if (withNul.length > 0)
+    out.tell(`Written only to the file because they contain a NUL character: ${withNul.join(', ')}.`);
   if (unsafe.length > 0) out.tell(describeUnsafeVariables(unsafe, safeEnv === true));
   if (isMounted) return variables;
   const reportLeftOut = (why: string, places: readonly string[]): void => {
     if (places.length > 0)
-      out.tell(`Not in the environment, because ${why}: ${places.join(', ')}. --mount FILE gives them as a file.`);
+      out.tell(
+        `Skipped environment variables because ${why}: ${places.join(', ')}. Use --mount FILE to pass them in a file.`,
+      );
   };
-  // Whoever runs this has set the variables of secrets.
+  // Do not report secret references: the user has already set those variables.
   const known = new Set(secrets.map(describePlaceOf));
   reportLeftOut(
     'they are nested',
     nested.filter((place) => !known.has(place)),
   );
-  reportLeftOut('no variable can have such a name', misnamed);
+  reportLeftOut('their names are invalid', misnamed);
   return variables;
 }
 
 /** Writes the configs to a file that only this user can read. Never replaces an existing file. */
 function writeMount(file: string, configs: readonly StoredConfig[], isOne: boolean, safeEnv: boolean): void {
   const extension = extname(file).slice(1);
-  if (!isExtension(extension)) stop('failed', `${file} has to end in .json, .yaml or .env.`);
+  if (!isExtension(extension)) stop('failed', `${file} must end in .json, .yaml or .env.`);
   const all: Record<string, JsonValue> = {};
   for (const { key, content } of configs) setMember(all, key, content);
   const value = isOne ? (configs[0]?.content ?? null) : all;
@@ -119,12 +135,12 @@ function writeMount(file: string, configs: readonly StoredConfig[], isOne: boole
     made = openSync(file, 'wx', 0o600);
     writeFileSync(made, text);
   } catch (error) {
-    // A full disk may have taken a part.
+    // A full disk may leave a partial file.
     if (made !== undefined) rmSync(file);
     const { code } = error as NodeJS.ErrnoException;
-    if (code === 'EEXIST') stop('failed', `${file} is there already, and is not replaced.`);
+    if (code === 'EEXIST') stop('failed', `${file} already exists and will not be overwritten.`);
     const reason = reasonOf(error as Error);
-    stop('failed', code === undefined ? `${file}: ${reason}` : `${file} cannot be written: ${reason}.`);
+    stop('failed', code === undefined ? `${file}: ${reason}` : `Cannot write ${file}: ${reason}.`);
   } finally {
     if (made !== undefined) closeSync(made);
   }
@@ -133,13 +149,13 @@ function writeMount(file: string, configs: readonly StoredConfig[], isOne: boole
 interface ProgramEnd {
   /** The exit code that a shell would report. */
   readonly code: number;
-  /** The forwarded signal that the command died of, if any. */
+  /** The forwarded signal that killed the command, if any. */
   readonly signal: NodeJS.Signals | undefined;
 }
 
 /**
- * Forwards signals until the command has exited. If a signal has ended it, its other processes are stopped too. If it exits by
- * itself they are left running, as a shell would leave them: `cg run -- pg_ctl start` is meant to do that.
+ * Forwards signals until the command exits. If a signal terminated it, its other processes are stopped too. If it exits
+ * by itself, they are left running, as a shell would do: `cg run -- pg_ctl start` depends on that.
  */
 function supervise(tree: ProcessTree, name: string, out: Output): Promise<ProgramEnd> {
   const received = new Set<NodeJS.Signals>();

@@ -2,8 +2,8 @@ import { isJsonObject } from '@config-guardian/values';
 import type { JsonValue } from '@config-guardian/values';
 
 /**
- * Variables that make a loader, shell, runtime or common tool run code of the setter's choice. `*` matches any text. Prefixes
- * that applications also use are spelled out: LD_SDK_KEY and GIT_COMMIT are ordinary settings.
+ * Variables that let whoever sets them run code through a loader, shell, runtime or common tool. `*` is a wildcard.
+ * Prefixes that applications also use are spelled out, because LD_SDK_KEY and GIT_COMMIT are ordinary settings.
  */
 const unsafeNames = {
   system: 'PATH HOME SHELL TMPDIR XDG_CONFIG_* XDG_DATA_* COMSPEC PATHEXT PSMODULEPATH',
@@ -27,7 +27,7 @@ const unsafeNames = {
 
 const pattern = Object.values(unsafeNames).join(' ').replaceAll(' ', '|').replaceAll('*', '.*');
 const unsafe = new RegExp(`^(?:${pattern})$`, process.platform === 'win32' ? 'i' : '');
-/** Package managers read their settings, such as the script shell, in any case. */
+/** Package managers read their settings, such as the script shell, case-insensitively. */
 const packageManagerSetting = /^(?:p?npm_config|yarn)_/i;
 
 export const isUnsafeVariable = (name: string): boolean => unsafe.test(name) || packageManagerSetting.test(name);
@@ -40,5 +40,5 @@ export function withoutUnsafeVariables(content: JsonValue): JsonValue {
 /** `fields` are paths such as `checkout#/PATH`. */
 export const describeUnsafeVariables = (fields: readonly string[], safeEnv: boolean): string =>
   safeEnv
-    ? `--safe-env leaves out these variables, because they control how programs start: ${fields.join(', ')}.`
-    : `Anyone who can edit these variables can run commands on this machine: ${fields.join(', ')}. Use --safe-env to leave them out.`;
+    ? `--safe-env omits these variables because they control how programs start: ${fields.join(', ')}.`
+    : `Anyone who can edit these variables can run commands on this machine: ${fields.join(', ')}. Use --safe-env to omit them.`;

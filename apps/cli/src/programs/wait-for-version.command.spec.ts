@@ -8,28 +8,28 @@ const anInstance = (instance: string, more: object = {}): Instances['items'][num
 const missing = (items: Instances['items'], more: Partial<Instances> = {}): readonly string[] =>
   missingIn({ items, unreachableNodes: [], startingNodes: [], ...more }, 10);
 
-describe('a version is not everywhere', () => {
-  it('unless every instance has said that it has it', () => {
+describe('listBlockers', () => {
+  it('is empty only if every instance has reported the version', () => {
     expect(missing([anInstance('a'), anInstance('b', { appliedIndex: 11 })])).toEqual([]);
-    expect(missing([anInstance('a'), anInstance('b', { appliedIndex: 9 })])).toEqual(['shop b has an older one']);
-    expect(missing([])).toEqual(['no instance has said that it runs']);
+    expect(missing([anInstance('a'), anInstance('b', { appliedIndex: 9 })])).toEqual(['shop b has an older version']);
+    expect(missing([])).toEqual(['no running instance has reported yet']);
   });
 
-  it('when an instance is lost, whatever it had', () => {
+  it('lists a lost instance, whatever version it had', () => {
     expect(missing([anInstance('a'), anInstance('b', { lost: true })])).toEqual(['shop b is lost']);
   });
 
-  it('when an instance is refused and has an older one', () => {
+  it('lists an outdated instance whose API key is rejected', () => {
     const refused = missing([anInstance('a', { refused: true }), anInstance('b', { refused: true, appliedIndex: 9 })]);
-    expect(refused).toEqual(['shop b keeps an older one: its API key was replaced, and it needs the new one']);
+    expect(refused).toEqual(['shop b is stuck on an older version: its API key was rotated, and it needs the new one']);
   });
 
-  it('when a node could not be asked, or has just started', () => {
+  it('lists nodes that are unreachable or have just started', () => {
     expect(missing([anInstance('a')], { unreachableNodes: ['node-2'] })).toEqual([
-      'node-2 could not be asked for its instances',
+      'node-2 is unreachable, so its instances are unknown',
     ]);
     expect(missing([anInstance('a')], { startingNodes: ['node-2'] })).toEqual([
-      'node-2 has just started, and instances may still come back to it',
+      'node-2 has just started, and instances may still reconnect to it',
     ]);
   });
 });

@@ -14,7 +14,7 @@ export interface Instances {
     readonly instance: string;
     readonly appliedIndex: number;
     readonly lost: boolean;
-    /** Not of older nodes. */
+    /** Older nodes do not send it. */
     readonly refused?: boolean;
   }[];
   readonly unreachableNodes: readonly string[];
@@ -30,11 +30,14 @@ interface Options {
 const pauseMs = 500;
 
 export const waitCommand = (): Command =>
-  aCommand('wait', 'wait until every running instance has a version of a config')
-    .argument('<key>')
-    .option('--version <n>', 'by default the current one', wholeNumber)
+  aCommand('wait', 'Wait until every running instance has applied a version of a config', [
+    'cg wait checkout -p shop/production',
+    'cg wait checkout --version 12 --timeout 5m',
+  ])
+    .argument('<key>', 'Config key')
+    .option('--version <n>', 'Version to wait for; defaults to the current one', wholeNumber)
     .addOption(
-      new Option('--timeout <duration>', 'then it fails with exit code 1').argParser(durationMs).default(60_000, '60s'),
+      new Option('--timeout <duration>', 'Exit with 1 after this time').argParser(durationMs).default(60_000, '60s'),
     )
     .action(
       running(async ({ api, out, chosenProject, progress }, key: string, { version, timeout }: Options) => {
@@ -44,33 +47,33 @@ export const waitCommand = (): Command =>
           `${pathOf(project, key)}/revisions/${wanted}`,
         );
         const deadline = Date.now() + timeout;
-        await progress.during(`Waiting for instances that have ${key} ${wanted}`, async () => {
+        await progress.during(`Waiting for all instances to apply version ${wanted} of ${key}`, async () => {
           for (;;) {
             const instances = await api.get<Instances>(`/v1/projects/${project.id}/instances`);
             const missing = missingIn(instances, modIndex);
             if (missing.length === 0)
               return out.tell(
                 hangingIndent([
-                  `Version ${wanted} of ${key} is everywhere: ${count(instances.items.length, 'instance')}.`,
+                  `All instances have version ${wanted} of ${key} (${count(instances.items.length, 'instance')}).`,
                   ...instances.items.flatMap(({ app, instance, refused }) =>
-                    refused ? [`${app} ${instance} gets no further one: its API key was replaced`] : [],
+                    refused ? [`${app} ${instance} will not receive further updates: its API key was rotated`] : [],
                   ),
                 ]),
               );
             if (Date.now() > deadline)
-              stop('differs', hangingIndent([`Not everybody has version ${wanted} of ${key}:`, ...missing]));
+              stop('differs', hangingIndent([`Timed out waiting for version ${wanted} of ${key}:`, ...missing]));
             await wait(pauseMs);
           }
         });
       }),
     );
 
-/** Why it is not certain yet that all instances have the version. Only what they reported counts. */
+/** Lists the reasons why some instances may not have the version yet. Only versions that they have reported count. */
 export function missingIn({ items, unreachableNodes, startingNodes }: Instances, modIndex: number): readonly string[] {
   return [
-    ...(items.length === 0 ? ['no instance has said that it runs'] : []),
-    ...unreachableNodes.map((node) => `${node} could not be asked for its instances`),
-    ...startingNodes.map((node) => `${node} has just started, and instances may still come back to it`),
+    ...(items.length === 0 ? ['no running instance has reported yet'] : []),
+    ...unreachableNodes.map((node) => `${node} is unreachable, so its instances are unknown`),
+    ...startingNodes.map((node) => `${node} has just started, and instances may still reconnect to it`),
     ...items
       .filter(({ appliedIndex, lost }) => lost || appliedIndex < modIndex)
       .map((one) => `${one.app} ${one.instance} ${whyMissing(one)}`),
@@ -78,6 +81,6 @@ export function missingIn({ items, unreachableNodes, startingNodes }: Instances,
 }
 
 function whyMissing({ lost, refused }: Instances['items'][number]): string {
-  if (refused) return 'keeps an older one: its API key was replaced, and it needs the new one';
-  return lost ? 'is lost' : 'has an older one';
+  if (refused) return 'is stuck on an older version: its API key was rotated, and it needs the new one';
+  return lost ? 'is lost' : 'has an older version';
 }

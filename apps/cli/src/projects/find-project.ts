@@ -12,24 +12,24 @@ export interface Project {
 }
 
 /**
- * Finds a project by name or id, or an environment by `shop/production`. Without a name, the only project that the caller
- * sees.
+ * Finds a project by name or ID, or an environment by `shop/production`. Without a name, returns the only project that
+ * the user can see.
  */
 export async function findProject(api: Api, given: string | undefined): Promise<Project> {
   if (given === undefined) return onlyProject(api);
   if (isId(given)) return api.get(`/v1/projects/${given}`);
   const found = await findByName(api, given);
   if (found) return found;
-  // Names of projects may contain slashes too.
+  // Try every slash, because project names may contain slashes too.
   for (let slash = given.lastIndexOf('/'); slash > 0; slash = given.lastIndexOf('/', slash - 1)) {
     const parent = await findByName(api, given.slice(0, slash));
     if (parent) return findEnvironment(api, parent, given.slice(slash + 1));
   }
-  return stop('failed', `There is no project "${given}", or you have no role in it. ${await describeProjects(api)}`);
+  return stop('failed', `Project "${given}" was not found, or you have no role in it. ${await describeProjects(api)}`);
 }
 
 export async function findEnvironment(api: Api, parent: Project, name: string): Promise<Project> {
-  // Only administrators may list a project's environments. This list has those in which the caller has a role.
+  // Only administrators may list a project's environments, so use the list of those in which the user has a role.
   const all = await api.list<Project>('/v1/projects', { include: 'environments' });
   const environments = all.filter(({ parentId }) => parentId === parent.id);
   const found = environments.find((one) => one.name === name || one.id === name);
@@ -37,11 +37,15 @@ export async function findEnvironment(api: Api, parent: Project, name: string): 
   const names = environments.map((one) => one.name).join(', ');
   return stop(
     'failed',
-    `${parent.name} has no environment "${name}". ${names === '' ? 'It has none.' : `It has ${names}.`}`,
+    `${parent.name} has no environment "${name}". ` +
+      `${names === '' ? 'It has no environments.' : `Available environments: ${names}.`}`,
   );
 }
 
-/** Another environment of the same project is found by its name alone, unless a project has that name. */
+/**
+ * Like `findProject`, but also accepts the bare name of an environment of `current`. A project with that name takes
+ * precedence.
+ */
 export async function findBeside(api: Api, here: Project, given: string): Promise<Project> {
   const project = isId(given) ? undefined : await findByName(api, given);
   if (project) return project;
@@ -59,22 +63,23 @@ async function onlyProject(api: Api): Promise<Project> {
   if (only && !other) return only;
   return stop(
     'failed',
-    only ? `Say which project, with --project or CG_PROJECT. ${await describeProjects(api)}` : noProject(api),
+    only ? `Specify a project with --project or CG_PROJECT. ${await describeProjects(api)}` : noProject(api),
   );
 }
 
 async function describeProjects(api: Api): Promise<string> {
   const { items } = await api.get<{ items: readonly Project[] }>('/v1/projects', { limit: 20 });
-  return items.length === 0 ? noProject(api) : `You can see ${items.map(({ name }) => name).join(', ')}.`;
+  return items.length === 0 ? noProject(api) : `Available projects: ${items.map(({ name }) => name).join(', ')}.`;
 }
 
 const noProject = ({ url }: Api): string =>
-  `You have a role in no project. System administrators make projects and give roles: cg project create, cg role give, or ${url}`;
+  'You are not a member of any project. A system administrator can create one or grant you a role with cg ' +
+  `project create, cg role give, or at ${url}`;
 
-/** `shop`, or `shop/production` for an environment. */
+/** Returns `shop`, or `shop/production` for an environment. */
 export async function describePlace(api: Api, { name, parentId }: Project): Promise<string> {
   if (parentId === null) return name;
-  // Somebody may have a role in the environment alone.
+  // The user may have a role only in the environment, and not see its base project.
   const parent = await api.get<Project>(`/v1/projects/${parentId}`).catch((error: unknown) => {
     if (error instanceof Refusal) return undefined;
     throw error;

@@ -1,7 +1,7 @@
 import type { Api } from '../api/api';
 import type { Project } from './find-project';
 
-/** Names of projects, if there are several. */
+/** Returns a lookup of qualified project names, or undefined if all items belong to one project and need no label. */
 export async function placesOf(
   api: Api,
   things: readonly { readonly projectId: string }[],

@@ -25,7 +25,7 @@ const deletedProjects = (api: Api): DeletedKind<Project & Deleted> => ({
 });
 
 export const projectCommand = (): Command =>
-  aGroup('project', 'list, create, change and delete projects', [
+  aGroup('project', 'Manage projects and their API keys', [
     listCommand(),
     createCommand(),
     renameCommand(),
@@ -35,13 +35,13 @@ export const projectCommand = (): Command =>
   ]);
 
 const listCommand = (): Command =>
-  aCommand('list', 'list the projects in which you have a role')
-    .option('--deleted', 'those that you can bring back')
+  aCommand('list', 'List the projects in which you have a role', ['cg project list', 'cg project list --deleted'])
+    .option('--deleted', 'List deleted projects that can be restored')
     .action(
       running(async ({ api, out }, { deleted }: { readonly deleted?: true }) => {
         if (deleted) return listDeleted(api, out, deletedProjects(api));
         const items = await api.list<ListedProject>('/v1/projects');
-        if (items.length === 0) out.tell('You have a role in no project.');
+        if (items.length === 0) out.tell('You are not a member of any project.');
         out.list(items, {
           NAME: ({ name }) => name,
           'MY ROLE': ({ myRole }) => myRole,
@@ -52,35 +52,48 @@ const listCommand = (): Command =>
     );
 
 const createCommand = (): Command =>
-  aCommand('create', 'create a project; prints its API key, which is shown only now')
-    .argument('<name>')
-    .option('--description <text>', 'what it is for')
+  aCommand('create', 'Create a project and print its API key, which is shown only once', [
+    'cg project create shop --description "Online shop"',
+  ])
+    .argument('<name>', 'Project name')
+    .option('--description <text>', 'Description of the project')
     .action(
       running(async ({ api, out }, name: string, { description }: { readonly description?: string }) => {
         const created = await api.change<Project & WithKey>('POST', '/v1/projects', { name, description });
         await showKey(out, created, { id: created.id, place: name });
-        out.tell(`Created the project ${name}. Services read with the API key.`);
+        out.tell(`Created project ${name}. Services use the API key to read its configs.`);
       }),
     );
 
 const renameCommand = (): Command =>
-  aCommand('rename', 'give a project or an environment another name')
-    .argument('<project>')
-    .argument('<name>')
+  aCommand('rename', 'Rename a project or environment', [
+    'cg project rename shop store',
+    'cg project rename shop/prod production',
+  ])
+    .argument('<project>', 'Project name, or PROJECT/ENVIRONMENT')
+    .argument('<name>', 'New name')
     .action(
       running(async ({ api, out }, given: string, name: string) => {
         const project = await findProject(api, given);
         out.object(await api.change<object>('PATCH', pathOf(project), { name }), '');
-        out.tell(`${given} is ${name} now.`);
+        out.tell(`Renamed ${given} to ${name}.`);
       }),
     );
 
 const keyCommand = (): Command =>
-  aCommand('new-key', 'replace the API key of a project or environment; prints the new one')
-    .argument('<project>')
-    .option('--grace <duration>', 'how long the old key works beside it, up to 168h', durationMs)
-    .option('--yes', 'end the old key at once, though processes use it')
-    .addHelpText('after', '\nWithout --grace the old key ends at once, and services that have it get no more changes.')
+  aCommand('new-key', 'Rotate the API key of a project or environment and print the new key', [
+    '# Give services a day to switch to the new key',
+    'cg project new-key shop/production --grace 24h',
+    '# Revoke a leaked key immediately',
+    'cg project new-key shop/production --yes',
+  ])
+    .argument('<project>', 'Project name, or PROJECT/ENVIRONMENT')
+    .option('--grace <duration>', 'Keep the old key valid for this long, up to 168h', durationMs)
+    .option('--yes', 'Revoke the old key immediately, even if instances are using it')
+    .addHelpText(
+      'after',
+      '\nWithout --grace, the old key is revoked immediately, and services that use it stop receiving changes.',
+    )
     .action(
       running(async ({ api, out }, given: string, { grace, yes }: { readonly grace?: number; readonly yes?: true }) => {
         const project = await findProject(api, given);
@@ -92,7 +105,9 @@ const keyCommand = (): Command =>
         });
         await showKey(out, made, { id: project.id, place: given, graceSeconds, yes });
         const until = made.previousKeyExpiresAt;
-        out.tell(`${given} has a new API key. The old one ${until === null ? 'has ended' : `works until ${until}`}.`);
+        out.tell(
+          `Rotated the API key of ${given}. The old key ${until === null ? 'is revoked' : `is valid until ${until}`}.`,
+        );
       }),
     );
 
@@ -100,24 +115,28 @@ async function requireUnused(api: Api, project: Project, given: string): Promise
   const { items, unreachableNodes } = await api.get<Instances>(`${pathOf(project)}/instances`);
   if (items.length === 0 && unreachableNodes.length === 0) return;
   const lines = [
-    `This would end the API key of ${given} at once.`,
+    `This would revoke the API key of ${given} immediately.`,
     `In use by ${describeProcesses(items.length)}.`,
     ...unreachableNodes.map(describeUnasked),
-    'With --grace 24h it works beside the new one for a day. --yes ends it now.',
+    'Use --grace 24h to keep it valid for a day, or --yes to revoke it now.',
   ];
   stop('failed', hangingIndent(lines));
 }
 
 const deleteCommand = (): Command =>
-  aCommand('delete', 'delete a project with its environments, or one environment')
-    .argument('<project>', 'a project, or PROJECT/ENVIRONMENT')
-    .option('--yes', 'do it')
+  aCommand('delete', 'Delete a project and its environments, or a single environment', [
+    '# See what would be deleted',
+    'cg project delete shop',
+    'cg project delete shop/staging --yes',
+  ])
+    .argument('<project>', 'Project name, or PROJECT/ENVIRONMENT')
+    .option('--yes', 'Confirm the deletion')
     .action(
       running(async ({ api, out, target }, given: string, { yes }: { readonly yes?: true }) => {
         const project = await findProject(api, given);
-        const what = project.parentId === null ? `the project ${given}` : `the environment ${given}`;
+        const what = project.parentId === null ? `project ${given}` : `environment ${given}`;
         const preview = await requireYes(api, { path: pathOf(project), what, kind: 'project', yes });
-        // A node that does not know this refuses a project with environments anyway.
+        // Older nodes do not know `include`, and reject deleting a project with environments anyway.
         const query = preview && project.parentId === null ? { include: 'environments' } : {};
         await api.change('DELETE', pathOf(project), undefined, query);
         out.tell(`Deleted ${what}.${describeReturn(preview, `project restore ${project.id}${target}`)}`);
@@ -125,15 +144,18 @@ const deleteCommand = (): Command =>
     );
 
 const restoreCommand = (): Command =>
-  aCommand('restore', 'bring a deleted project back whole, within 24 hours')
-    .argument('<project>', 'its name or id; cg project list --deleted shows them')
-    .option('--name <name>', 'another name for it, if somebody has taken the old one')
+  aCommand('restore', 'Restore a project that was deleted in the last 24 hours', [
+    'cg project restore shop',
+    'cg project restore shop --name shop-old',
+  ])
+    .argument('<project>', 'Name or ID, as shown by cg project list --deleted')
+    .option('--name <name>', 'New name, if the old one is now in use')
     .action(
       running(async ({ api, out }, given: string, { name }: { readonly name?: string }) => {
         const deleted = await findDeleted(api, given, deletedProjects(api));
         const restored = await restoreAs<Project>(api, pathOf(deleted), 'name', name);
         out.object(restored, '');
-        out.tell(`${restored.name} is back.`);
+        out.tell(`Restored ${restored.name}.`);
       }),
     );
 

@@ -3,7 +3,7 @@ import type { Output } from '../command-line/output';
 import type { Project } from './find-project';
 
 export interface WithKey {
-  /** Missing in the answer to a repeated request. */
+  /** Absent in the response to a retried request. */
   readonly apiKey?: string;
 }
 
@@ -11,19 +11,19 @@ interface KeyOf {
   readonly id: Project['id'];
   /** `shop`, or `shop/production`. */
   readonly place: string;
-  /** For how long the key before it goes on working. */
+  /** How long the previous key stays valid. */
   readonly graceSeconds?: number | undefined;
-  /** Whether it ended although processes use it. */
+  /** Whether the previous key was revoked even though it was in use. */
   readonly yes?: true | undefined;
 }
 
-/** Prints a new API key, or says how to get another one if nobody can have seen it. */
+/** Prints a new API key, or explains how to get another one if it was lost. */
 export function showKey(out: Output, made: WithKey, { id, place, graceSeconds, yes }: KeyOf): Promise<void> {
-  // A replacement without --grace ends all older keys, also the one that services still have.
+  // Repeat the grace period in the hint: without it, rotating again would also revoke the key that services still use.
   const grace = graceSeconds === undefined ? (yes ? ' --yes' : '') : ` --grace ${graceSeconds}s`;
   return showOnce(out, made, {
     secret: made.apiKey,
     name: `the API key of ${place}`,
-    otherwise: `This makes another one: cg project new-key ${id}${grace}`,
+    otherwise: `To generate another one, run: cg project new-key ${id}${grace}`,
   });
 }

@@ -4,7 +4,7 @@ import { noteOption } from '../command-line/command';
 import { localZone } from '../time-zones/local-zone';
 import { momentFrom } from './moment';
 
-/** Why something is changed, and how others agree to it, as the options of a command say. */
+/** The options that all commands that change configs share: the note, and how the change is approved or scheduled. */
 export interface Agreement {
   readonly note?: string;
   readonly request?: true;
@@ -13,18 +13,19 @@ export interface Agreement {
   readonly emergency?: string;
 }
 
-/** Adds the options for the reason of a change, for one that somebody approves, and for one that has a time. */
+/** Adds the options for notes, change requests, scheduling and emergency changes. */
 export function takesAgreement(command: Command): Command {
-  const heading = 'In protected projects, and for later:';
+  const heading = 'Approval and scheduling:';
   const waiting = [
-    new Option('--request', 'change nothing: leave a request, which others approve'),
-    new Option('--at <time>', 'leave a request that is published then: 2026-12-24T18:00, "monday 9:00", +2h'),
-    new Option('--until <time>', 'leave a request whose values end then: what was before comes back'),
+    new Option('--request', 'Open a change request instead of applying the change'),
+    new Option('--at <time>', 'Schedule the change for this time: 2026-12-24T18:00, "monday 9:00" or +2h'),
+    new Option('--until <time>', 'Make the change temporary: the previous values are restored at this time'),
   ];
-  const urgent = new Option('--emergency <why>', 'change it now without approval; everybody sees why').conflicts(
-    waiting.map((option) => option.attributeName()),
-  );
-  // The groups are shown in the order of their first options.
+  const urgent = new Option(
+    '--emergency <reason>',
+    'Bypass approval and apply the change now. The reason is shown to reviewers',
+  ).conflicts(waiting.map((option) => option.attributeName()));
+  // Add --note first, because help groups are ordered by their first option.
   command.addOption(noteOption());
   for (const option of [...waiting, urgent]) command.addOption(option.helpGroup(heading));
   return command;
@@ -36,11 +37,11 @@ export interface Times {
   readonly timeZone?: string;
 }
 
-/** Whether the options ask for a request in place of a change. */
+/** Whether the options call for a change request instead of a direct change. */
 export const isForLater = ({ request, at, until }: Agreement): boolean =>
   request === true || at !== undefined || until !== undefined;
 
-/** When the request is published and ends. Undefined when the options ask for a change at once. */
+/** Parses when the change request is published and when it expires. Returns undefined for a direct change. */
 export function timesIn(given: Agreement): Times | undefined {
   if (!isForLater(given)) return undefined;
   const { at, until } = given;

@@ -2,6 +2,7 @@ import type { Command } from 'commander';
 import { agrees } from '../account/ask';
 import type { Context } from '../command-line/command';
 import { aCommand, noteOption, running } from '../command-line/command';
+import type { Examples } from '../command-line/examples';
 import { stop } from '../command-line/stopped';
 import { findRequest } from './find-request';
 import type { WholeRequest } from './request';
@@ -15,7 +16,7 @@ interface Options {
 
 type Decision = 'approve' | 'reject' | 'publish' | 'update' | 'withdraw' | 'seen';
 
-/** Sends the hash of what the caller has read, so nobody decides about something newer. */
+/** Sends the hash of the version that the user has seen, so that a decision never applies to a newer one. */
 const decide = (
   { api }: Pick<Context, 'api'>,
   decision: Decision,
@@ -31,14 +32,20 @@ function requireUpToDate(request: WholeRequest): void {
   if (request.isBehind) stop('differs', `${request.problem ?? ''} ${howToUpdate(request)}`);
 }
 
-const aDecision = (name: string, summary: string): Command =>
-  aCommand(name, summary).argument('<id>', 'of the request, or its beginning: cg requests lists them');
+const aDecision = (name: string, summary: string, examples: Examples): Command =>
+  aCommand(name, summary, examples).argument('<id>', 'Change request ID or a unique prefix, as shown by cg requests');
 
 export const approveCommand = (): Command =>
-  aDecision('approve', 'show what a request would change, ask, and approve exactly that')
-    .option('--yes', 'do not ask')
+  aDecision('approve', 'Review and approve a change request', [
+    'cg approve 3f2a9c1e',
+    'cg approve 3f2a9c1e --yes --note "Tested in staging"',
+  ])
+    .option('--yes', 'Skip the confirmation prompt')
     .addOption(noteOption())
-    .addHelpText('after', '\nOf a change that was made in an emergency, it says that you have looked.')
+    .addHelpText(
+      'after',
+      '\nThe approval only covers the changes that are shown. For an emergency change, this acknowledges it.',
+    )
     .action(
       running(async (context, given: string, { note, yes }: Options) => {
         const { api, out } = context;
@@ -46,26 +53,30 @@ export const approveCommand = (): Command =>
         const isMade = request.emergency !== null;
         const text = await describeRequest(api, request);
         requireUpToDate(request);
-        // Whoever may not approve it is told so at once.
+        // Skip the prompt if the user cannot approve, so that the server's error appears immediately.
         if (!yes && request.actions.includes(isMade ? 'seen' : 'approve')) {
           out.differences(request, text);
-          if (process.stdin.isTTY !== true) stop('failed', 'To approve this, add --yes.');
-          if (!(await agrees(isMade ? 'Is this all right?' : 'Approve this?'))) return out.tell('It is as it was.');
+          if (process.stdin.isTTY !== true) stop('failed', 'Add --yes to approve this change request.');
+          if (!(await agrees(isMade ? 'Acknowledge this emergency change?' : 'Approve this change request?')))
+            return out.tell('Nothing was changed.');
         }
         const decided = await decide(context, isMade ? 'seen' : 'approve', request, note);
         if (yes) out.differences(decided, text);
-        out.tell(isMade ? 'You have looked at it, and it is listed no more.' : `Approved. ${nextStep(decided)}`);
+        out.tell(isMade ? 'Acknowledged the emergency change.' : `Approved. ${nextStep(decided)}`);
       }),
     );
 
 function nextStep(request: WholeRequest): string {
   const { state, problem, publishAt, timeZone } = request;
-  if (state === 'approved' && publishAt !== null) return `It is published on ${describeMoment(publishAt, timeZone)}.`;
-  return problem ?? `To publish it: cg publish ${shortId(request)}`;
+  if (state === 'approved' && publishAt !== null)
+    return `It will be published on ${describeMoment(publishAt, timeZone)}.`;
+  return problem ?? `To publish it, run: cg publish ${shortId(request)}`;
 }
 
 export const rejectCommand = (): Command =>
-  aDecision('reject', 'reject a request; its author reads why, and can change it')
+  aDecision('reject', 'Reject a change request. Its author sees your note and can revise it', [
+    'cg reject 3f2a9c1e --note "Port 9090 is already in use"',
+  ])
     .addOption(noteOption())
     .action(
       running(async (context, given: string, { note }: Options) => {
@@ -76,7 +87,7 @@ export const rejectCommand = (): Command =>
     );
 
 export const publishCommand = (): Command =>
-  aDecision('publish', 'publish a request that has its approvals').action(
+  aDecision('publish', 'Publish an approved change request', ['cg publish 3f2a9c1e']).action(
     running(async (context, given: string) => {
       const request = await findRequest(context.api, given);
       requireUpToDate(request);
@@ -87,7 +98,7 @@ export const publishCommand = (): Command =>
   );
 
 export const withdrawCommand = (): Command =>
-  aDecision('withdraw', 'take a request back')
+  aDecision('withdraw', 'Withdraw a change request', ['cg withdraw 3f2a9c1e --note "No longer needed"'])
     .addOption(noteOption())
     .action(
       running(async (context, given: string, { note }: Options) => {
@@ -97,13 +108,15 @@ export const withdrawCommand = (): Command =>
       }),
     );
 
-/** A command of `cg requests`. */
+/** A subcommand of `cg requests`. */
 export const updateCommand = (): Command =>
-  aDecision('update', 'bring a request up to date after somebody else has changed the same config').action(
+  aDecision('update', 'Update an outdated change request after one of its configs has changed', [
+    'cg requests update 3f2a9c1e',
+  ]).action(
     running(async (context, given: string) => {
       const before = await findRequest(context.api, given);
       const updated = await decide(context, 'update', before);
       context.out.differences(updated, await describeRequest(context.api, updated));
-      if (updated.hash === before.hash) context.out.tell('It was up to date already.');
+      if (updated.hash === before.hash) context.out.tell('The change request was already up to date.');
     }),
   );

@@ -13,7 +13,7 @@ import { describeMoment } from './moment';
 import type { WholeRequest } from './request';
 import { shortId, showItems } from './request';
 
-/** A change of one config, as changesets and requests take it. */
+/** A change to one config, as sent in a changeset or change request. */
 export interface ChangesetItem {
   readonly projectId: string;
   readonly key: string;
@@ -25,18 +25,18 @@ export interface ChangesetItem {
 }
 
 interface About {
-  /** What it is, for people who read a list of requests. */
+  /** A short summary for lists of change requests. */
   readonly title: string;
   readonly note?: string | undefined;
 }
 
-/** What a request is left for: configs, or what a promotion would bring. */
+/** The content of a new change request: either config changes or a promotion. */
 export interface RequestDraft extends About {
   readonly items?: readonly ChangesetItem[];
   readonly promotion?: object;
-  /** E-mail addresses of further people whose work it is. */
+  /** The email addresses of co-authors. */
   readonly authors?: readonly string[];
-  /** A request from the same source is replaced. */
+  /** An earlier change request with the same source is replaced. */
   readonly source?: string | undefined;
 }
 
@@ -45,8 +45,8 @@ type ChangeRequestContext = Pick<Context, 'api' | 'out' | 'target'>;
 const longestTitle = 200;
 
 /**
- * Changes something at once, or leaves a request for it if the options say so, or if the caller agrees to that on the
- * terminal. Resolves with undefined when nothing was changed yet.
+ * Applies a change directly, or opens a change request if the options call for one or the user agrees at the prompt.
+ * Resolves with undefined if it opened a change request.
  */
 export async function changeOrRequest<Made>(
   context: ChangeRequestContext,
@@ -62,30 +62,32 @@ export async function changeOrRequest<Made>(
   try {
     const made = await change();
     if (given.emergency !== undefined)
-      context.out.tell('In a protected project, others see this among their requests until one of them has looked.');
+      context.out.tell(
+        'In a protected project, this emergency change stays flagged until another editor acknowledges it.',
+      );
     return made;
   } catch (error) {
     if (!(error instanceof Refusal) || error.code !== 'approval-required' || given.emergency !== undefined) throw error;
-    if (!(await agrees('Somebody else has to approve this. Leave a request for it?')))
-      return stop('failed', needsApproval);
+    if (!(await agrees('This change requires approval. Open a change request?'))) return stop('failed', needsApproval);
     await leaveRequest(context, await wanted(), {});
     return undefined;
   }
 }
 
 const needsApproval =
-  'Nothing was changed. Somebody else has to approve this: add --request to ask for it, or --emergency "why" if it cannot wait.';
+  'Nothing was changed: this change requires approval. Add --request to open a change request, or --emergency ' +
+  '"REASON" to bypass approval.';
 
-/** A dry run says in each item that an approval is missing, beside what is really wrong. */
+/** A dry run reports missing approval as an error on each item, alongside the real errors. */
 export const isOfApproval = ({ keyword }: InputError): boolean => keyword === 'approval-required';
 
-/** What to add to the outcome of a dry run. */
+/** Returns a hint to append to the result of a dry run that needs approval. */
 export const approvalIn = (items: readonly { readonly errors?: readonly InputError[] }[]): string =>
   items.some(({ errors = [] }) => errors.some(isOfApproval))
-    ? ' Somebody else has to approve it: --request asks for that.'
+    ? ' Approval is required: use --request to open a change request.'
     : '';
 
-/** The same for one config. What is wrong with its content is a `Mistake`. */
+/** Like `changeOrRequest`, for a single config. Content errors are thrown as `FormatError`. */
 export function changeOneOrRequest<Made>(
   context: ChangeRequestContext,
   given: Agreement,
@@ -101,7 +103,7 @@ export function changeOneOrRequest<Made>(
           ...error.errors.map(({ pointer = '', message }) => `${pointer.replace(ofContent, '')} ${message}`.trim()),
           ...error.advice,
         ]);
-      // The caller knows of no list in which this is the first.
+      // Drop the item index, which means nothing to a user who changed one config.
       const [first] = error.errors;
       if (first?.pointer === '/items/0') error.message = first.message;
       throw error;
@@ -117,8 +119,8 @@ async function leaveRequest(
   times: Times,
 ): Promise<void> {
   const { timeZone, publishAt, until } = times;
-  if (publishAt !== undefined) out.tell(`To be published on ${describeMoment(publishAt, timeZone)}.`);
-  if (until !== undefined) out.tell(`To end on ${describeMoment(until, timeZone)}.`);
+  if (publishAt !== undefined) out.tell(`Scheduled for ${describeMoment(publishAt, timeZone)}.`);
+  if (until !== undefined) out.tell(`Expires on ${describeMoment(until, timeZone)}.`);
   const body = { ...wanted, title: shorten(wanted.title, longestTitle), ...times };
   const left = await api.change<WholeRequest>('POST', '/v1/requests', body);
   showItems(out, left);
@@ -128,10 +130,13 @@ async function leaveRequest(
 function describeLeft(request: WholeRequest, target: string): readonly string[] {
   const { state, approvalsNeeded, others = [] } = request;
   const id = shortId(request);
-  const more = others.map((other) => `It takes more than one: ${other.slice(0, 8)} has a further part.`);
-  if (state === 'published') return ['Nobody has to approve it, so it is published already.', ...more];
-  const people = approvalsNeeded === 1 ? '1 other person has' : `${approvalsNeeded} other people have`;
+  const more = others.map(
+    (other) => `The change was split into several change requests. Another part is in ${other.slice(0, 8)}.`,
+  );
+  if (state === 'published')
+    return ['No approval is required, so the change request was published immediately.', ...more];
+  const people = approvalsNeeded === 1 ? '1 approval' : `${approvalsNeeded} approvals`;
   const next =
-    approvalsNeeded > 0 ? `${people} to approve it: cg approve ${id}` : `To take it back: cg withdraw ${id}${target}`;
-  return [`Left request ${id}. ${next}`, ...more];
+    approvalsNeeded > 0 ? `It needs ${people}: cg approve ${id}` : `To withdraw it, run: cg withdraw ${id}${target}`;
+  return [`Opened change request ${id}. ${next}`, ...more];
 }

@@ -1,12 +1,11 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
 import { itUnless } from '../../../../test/support/lacking';
 
-/** Makes the calls in a process with this `TZ`, on Friday 2026-03-27. Warnings precede the result of their call. */
+/** Runs the calls in a process with this `TZ`, on Friday 2026-03-27. Any warnings precede the result of their call. */
 function inZone(TZ: string, calls: readonly (readonly unknown[])[]): readonly string[] {
   const script = `
-    const moments = require(${JSON.stringify(join(__dirname, 'moment.ts'))});
+    const moments = require(${JSON.stringify(__filename.replace(/\.spec\.ts$/, '.ts'))});
     const now = new Date('2026-03-27T14:30:20Z');
     const meant = (text, start) =>
       moments.momentFrom(text, { option: '--at', now, start: start ? new Date(start) : now }).toISOString();
@@ -28,7 +27,7 @@ function inZone(TZ: string, calls: readonly (readonly unknown[])[]): readonly st
 
 const inBerlin = (calls: readonly (readonly unknown[])[]): readonly string[] => inZone('Europe/Berlin', calls);
 
-it('understands a time as people type it, by the clock of the machine', () => {
+it('parses absolute and relative times in the local time zone', () => {
   const moments = {
     '2026-12-24T18:00': '2026-12-24T17:00:00.000Z',
     '2026-12-24 18:00': '2026-12-24T17:00:00.000Z',
@@ -46,13 +45,13 @@ it('understands a time as people type it, by the clock of the machine', () => {
   expect(inBerlin(Object.keys(moments).map((text) => ['meant', text]))).toEqual(Object.values(moments));
 });
 
-it('refuses what is no time, and says what is', () => {
+it('rejects invalid times and shows valid examples', () => {
   const days = ['', 'soon', 'monday', 'mo 9:00', '2026-12-24', '2026-02-30T10:00', '2026-13-01T10:00'];
   for (const message of inBerlin([...days, '25:00', '9:60', '+2', '2h'].map((text) => ['meant', text])))
     expect(message).toMatch(/^--at ".*" is not a valid time. Use one such as 2026-12-24T18:00, /);
 });
 
-it('says why there is no such time on the day on which clocks go forward', () => {
+it('rejects a time that is skipped when the clocks go forward', () => {
   const [, ...late] = inBerlin([
     ['meant', '2026-03-29T01:59'],
     ...['02:00', '02:59'].map((time) => ['meant', `2026-03-29 ${time}`]),
@@ -65,7 +64,7 @@ it('says why there is no such time on the day on which clocks go forward', () =>
   );
 });
 
-it('refuses what is over, and counts from the time at which it begins', () => {
+it('rejects past times, and counts a duration from the start time', () => {
   const start = '2026-12-24T17:00:00Z';
   expect(
     inBerlin([
@@ -80,7 +79,7 @@ it('refuses what is over, and counts from the time at which it begins', () => {
   ]);
 });
 
-it('understands a time that is over, also as another command has printed it', () => {
+it('parses past times, including timestamps printed by other commands', () => {
   const moments = {
     '2h': '2026-03-27T12:30:20.000Z',
     '90s ago': '2026-03-27T14:28:50.000Z',
@@ -99,7 +98,7 @@ it('understands a time that is over, also as another command has printed it', ()
   ]);
 });
 
-it('shows a time as it was meant, with that of the reader beside it', () => {
+it("formats a time in the author's zone, followed by the local time", () => {
   const moment = '2026-12-24T17:00:00Z';
   expect(
     inBerlin([
@@ -118,7 +117,7 @@ it('rejects an impossible date that has an offset', () => {
   expect(inBerlin(calls)).toEqual(calls.map(() => expect.stringContaining('is not a valid time') as string));
 });
 
-it('takes a weekday as its next occurrence, or its last one for a past time', () => {
+it('resolves a weekday to its next occurrence, or to its last one for a past time', () => {
   const cases = [
     ['meant', 'monday 9:00', '2026-03-30T07:00:00.000Z'],
     ['meant', 'Sat at 9:00', '2026-03-28T08:00:00.000Z'],
@@ -183,7 +182,7 @@ it('rejects a local time when TZ is misspelled, and still accepts times that nee
       ['tomorrow 9:00', '+2h', '2031-07-01T09:00Z'].map((text) => ['meant', text]),
     ),
   ).toEqual([
-    expect.stringContaining('TZ=Europe/Berln is not one'),
+    expect.stringContaining('TZ=Europe/Berln is not a known time zone'),
     '2026-03-27T16:30:20.000Z',
     '2031-07-01T09:00:00.000Z',
   ]);

@@ -13,14 +13,14 @@ import type { TimeZone } from '../time-zones/local-zone';
 import { localZone, namedZone, utc } from '../time-zones/local-zone';
 
 interface TimeOption {
-  /** Such as `--at`, for messages. */
+  /** The flag's name for messages, such as `--at`. */
   readonly option: string;
   readonly now: Date;
   /** The result must be later than this. `+2h`, `17:00` and `monday 9:00` count from it. */
   readonly start: Date;
 }
 
-/** Towards the future or the past. */
+/** 1 for the future, -1 for the past. */
 type Direction = 1 | -1;
 
 /** Parses a future time such as `2026-12-24T18:00`, `monday 9:00` or `+2h`, in the local time zone. */
@@ -94,7 +94,8 @@ function byClock(text: string, input: TimeOption, direction: Direction): Date | 
   if (!zone)
     return stop(
       'failed',
-      `${subject} needs a time zone, but TZ=${process.env['TZ']} is not one. Set TZ to a name such as Europe/Berlin, or give an offset: 2026-12-24T18:00+01:00.`,
+      `${subject} needs a time zone, but TZ=${process.env['TZ']} is not a known time zone. Set TZ to a name such ` +
+        'as Europe/Berlin, or add an offset: 2026-12-24T18:00+01:00.',
     );
   const { offsetAt } = zone;
   const isInRange = (instant: number): boolean => instant > input.start.getTime() === (direction === 1);
@@ -121,7 +122,10 @@ function byClock(text: string, input: TimeOption, direction: Direction): Date | 
   return new Date(chosen);
 }
 
-/** The wall-clock midnight of the day, then that of its next occurrence if it recurs. Empty if there is no such day. */
+/**
+ * Returns the day's wall-clock midnight, followed by that of its next occurrence if it recurs. Empty if the day is
+ * invalid.
+ */
 function daysOf(
   day: string | undefined,
   { now, start }: TimeOption,

@@ -20,19 +20,26 @@ interface Options {
 const hours = (text: string): number => (text === '0' ? 0 : wholeNumber(text));
 
 export const protectCommand = (): Command =>
-  aCommand('protect', 'have every change of a project approved by somebody else')
-    .argument('<project>', 'a project, or PROJECT/ENVIRONMENT')
-    .option('--approvals <n>', 'how many people besides the author: 1 to 5', wholeNumber)
-    .option('--undo-hours <hours>', 'for how long the last change can be undone alone', hours)
+  aCommand('protect', 'Require approval for every change to a project', [
+    'cg protect shop/production',
+    'cg protect shop/production --approvals 2 --emergency admin',
+    'cg protect shop/production --lift',
+  ])
+    .argument('<project>', 'Project name, or PROJECT/ENVIRONMENT')
+    .option('--approvals <n>', 'Number of approvals required, from 1 to 5. Authors do not count', wholeNumber)
+    .option('--undo-hours <hours>', 'Hours during which the latest change can be undone without approval', hours)
     .addOption(
-      new Option('--emergency <who>', 'who may change something alone, saying why').choices([
+      new Option('--emergency <role>', 'Minimum role that may make emergency changes').choices([
         'admin',
         'editor',
         'nobody',
       ]),
     )
-    .addOption(new Option('--lift', 'end the protection').conflicts(['approvals', 'undoHours', 'emergency']))
-    .addHelpText('after', '\nWhat is left out stays as it is. Only system administrators lift or weaken a protection.')
+    .addOption(new Option('--lift', 'Remove the protection').conflicts(['approvals', 'undoHours', 'emergency']))
+    .addHelpText(
+      'after',
+      '\nOmitted settings keep their values. Only system administrators can remove or weaken protection.',
+    )
     .action(
       running(async ({ api, out }, given: string, { lift, ...wanted }: Options) => {
         const path = `/v1/projects/${(await findProject(api, given)).id}/protection`;
@@ -40,7 +47,7 @@ export const protectCommand = (): Command =>
         if (lift) {
           await api.change('DELETE', path);
           const again = `cg protect ${shellWord(given)} --approvals ${held.approvals || 1}`;
-          return out.tell(`${given} is not protected any more. To protect it again: ${again}`);
+          return out.tell(`${given} is no longer protected. To protect it again, run: ${again}`);
         }
         const approvals = held.approvals || 1;
         const set = await api.change<Protection>('PUT', path, { ...held, approvals, ...wanted });
@@ -49,12 +56,12 @@ export const protectCommand = (): Command =>
     );
 
 function describeProtection(place: string, { approvals, undoHours, emergency }: Protection): string {
-  const people = approvals === 1 ? '1 other person approves' : `${approvals} other people approve`;
+  const people = approvals === 1 ? '1 approval' : `${approvals} approvals`;
   const undo =
-    undoHours === 0 ? 'Nobody undoes a change alone.' : `The last change can be undone alone for ${undoHours} h.`;
+    undoHours === 0
+      ? 'Undoing a change also requires approval.'
+      : `The latest change can be undone without approval for ${undoHours} h.`;
   const urgent =
-    emergency === 'nobody'
-      ? 'There are no emergencies.'
-      : `In an emergency, the role ${emergency} changes something alone.`;
-  return `${place} changes when ${people}. ${undo} ${urgent}`;
+    emergency === 'nobody' ? 'Emergency changes are disabled.' : `Emergency changes require the ${emergency} role.`;
+  return `Changes to ${place} require ${people}. ${undo} ${urgent}`;
 }

@@ -14,12 +14,12 @@ interface Person {
   readonly name: string | null;
 }
 
-/** A request as lists have it. */
+/** A change request as returned in lists. */
 export interface ChangeRequest {
   readonly id: string;
   readonly title: string;
   readonly state: 'open' | 'approved' | 'rejected' | 'failed' | 'published' | 'ended' | 'withdrawn';
-  /** Of all that an approval is for. */
+  /** A hash of everything that an approval covers. */
   readonly hash: string;
   readonly projectIds: readonly string[];
   readonly authors: readonly Person[];
@@ -31,11 +31,11 @@ export interface ChangeRequest {
   readonly emergency: string | null;
   /** Why it cannot be published now. */
   readonly problem: string | null;
-  /** A config was changed since it was written. */
+  /** Whether one of its configs has changed since it was opened. */
   readonly isBehind: boolean;
   readonly createdAt: string;
   readonly createdByName: string | null;
-  /** What the caller can do with it now. */
+  /** The actions that the current user can take. */
   readonly actions: readonly string[];
 }
 
@@ -58,16 +58,16 @@ export interface WholeRequest extends ChangeRequest {
   readonly note: string | null;
   readonly items: readonly RequestItem[];
   readonly events: readonly RequestEvent[];
-  /** Further requests with what took more than one. */
+  /** The IDs of the other change requests, if the change had to be split. */
   readonly others?: readonly string[];
 }
 
-/** Enough to name it in a command. */
+/** An ID prefix that is long enough for use in commands. */
 export const shortId = ({ id }: Pick<ChangeRequest, 'id'>): string => id.slice(0, 8);
 
 const marks = { create: '+', update: '~', rollback: '~', delete: '-' } as const;
 
-/** The changes as `cg diff` shows them, but with every changed character, because people approve what they see here. */
+/** Formats changes like `cg diff`, but never truncates a changed part, because reviewers approve what they see here. */
 export const describeItems = (
   items: readonly RequestItem[],
   placeOf?: (projectId: string) => string,
@@ -101,10 +101,10 @@ export async function describeRequest(api: Api, request: WholeRequest): Promise<
     ...(publishAt === null ? [] : [`  from ${describeMoment(publishAt, timeZone)}`]),
     ...(until === null ? [] : [`  until ${describeMoment(until, timeZone)}`]),
     `  ${state}${problem === null ? '' : `: ${problem}`}`,
-    ...(emergency === null ? [] : [`  without approval: ${emergency}`]),
+    ...(emergency === null ? [] : [`  emergency change: ${emergency}`]),
     ...(isBehind ? [`  ${howToUpdate(request)}`] : []),
-    ...(state === 'failed' && problem === null ? [`  To publish it now: cg publish ${shortId(request)}`] : []),
-    // The end of a request has no actor. An edit has the note of the request.
+    ...(state === 'failed' && problem === null ? [`  To publish it now, run: cg publish ${shortId(request)}`] : []),
+    // Expiry events have no actor. Edit events repeat the change request's note, so omit it.
     ...events.slice(1).map(({ type, actorName, at, ...event }) => {
       const why = event.note === null || event.note === note ? '' : `: ${event.note}`;
       return `  ${type}${actorName ? ` by ${actorName}` : ''}, ${at}${why}`;
@@ -115,12 +115,12 @@ export async function describeRequest(api: Api, request: WholeRequest): Promise<
   return [...head, ...describeItems(request.items, placeOf)];
 }
 
-/** After somebody else has changed one of its configs. */
+/** A hint for a change request that is outdated. */
 export const howToUpdate = (request: ChangeRequest): string =>
-  `Its author brings it up to date: cg requests update ${shortId(request)}`;
+  `Its author can update it with: cg requests update ${shortId(request)}`;
 
 const nameOf = ({ id, name }: Person): string => name ?? id;
 
-/** Prints it with `-o json`, otherwise what it changes. */
+/** Prints the whole change request with `-o json`, otherwise its diff. */
 export const showItems = (out: Output, request: WholeRequest): void =>
   out.differences(request, describeItems(request.items));

@@ -17,21 +17,29 @@ interface Options {
 
 const states = ['open', 'approved', 'rejected', 'failed', 'published', 'ended', 'withdrawn', 'all'];
 
-const summary = 'list the changes that wait for an approval or a time, in all your projects';
+const summary = 'List pending and scheduled change requests in all your projects';
+const examples = [
+  'cg requests',
+  '# Show what needs your approval',
+  'cg requests --waiting',
+  'cg requests --mine --state all',
+];
 
 export const requestsCommand = (): Command =>
-  listing(aCommand('requests', summary))
+  listing(aCommand('requests', summary, examples))
     .alias('request')
-    // Other groups have it.
-    .addCommand(listing(aCommand('list', summary)), { hidden: true })
+    // A hidden alias, for consistency with the other command groups.
+    .addCommand(listing(aCommand('list', summary, examples)), { hidden: true })
     .addCommand(showCommand())
     .addCommand(updateCommand());
 
 const listing = (command: Command): Command =>
   command
-    .addOption(new Option('--state <state>', 'those in this state, also if they are over').choices(states))
-    .option('--mine', 'only yours')
-    .option('--waiting', 'only those for which you have to do something')
+    .addOption(
+      new Option('--state <state>', 'Only change requests in this state, including closed ones').choices(states),
+    )
+    .option('--mine', 'Only your own change requests')
+    .option('--waiting', 'Only change requests that need your action')
     .action(
       running(async ({ api, out, givenProject }, { state, mine, waiting }: Options) => {
         const projectId = givenProject === undefined ? undefined : (await findProject(api, givenProject)).id;
@@ -42,12 +50,13 @@ const listing = (command: Command): Command =>
             : await api.list<ChangeRequest>('/v1/requests', query);
         const me = mine ? (await api.get<{ readonly id: string }>('/v1/auth/me')).id : undefined;
         const items = me === undefined ? found : found.filter(({ authors }) => authors.some(({ id }) => id === me));
-        if (items.length === 0) out.tell(state === undefined ? 'No request waits.' : 'There is no such request.');
+        if (items.length === 0)
+          out.tell(state === undefined ? 'No pending change requests.' : 'No matching change requests.');
         const places = await namesOfProjects(api);
         out.list(items, {
           ID: shortId,
-          STATE: ({ actions, state: is, isBehind }) =>
-            actions.includes('seen') ? 'emergency' : isBehind ? `${is}, outdated` : is,
+          STATE: ({ actions, state: current, isBehind }) =>
+            actions.includes('seen') ? 'emergency' : isBehind ? `${current}, outdated` : current,
           APPROVALS: ({ approvals, approvalsNeeded, emergency }) =>
             approvalsNeeded === 0 || emergency !== null ? null : `${approvals.length} of ${approvalsNeeded}`,
           PROJECT: ({ projectIds }) => projectIds.map((id) => places.get(id) ?? id).join(' '),
@@ -60,8 +69,8 @@ const listing = (command: Command): Command =>
     );
 
 const showCommand = (): Command =>
-  aCommand('show', 'show what a request would change, and why it cannot be published, if so')
-    .argument('<id>', 'or its beginning')
+  aCommand('show', 'Show a change request, its diff and anything that blocks publishing', ['cg requests show 3f2a9c1e'])
+    .argument('<id>', 'Change request ID or a unique prefix')
     .action(
       running(async ({ api, out }, given: string) => {
         const request = await findRequest(api, given);
@@ -69,7 +78,7 @@ const showCommand = (): Command =>
       }),
     );
 
-/** `shop`, or `shop/production` for an environment, by their ids. */
+/** Maps project IDs to `shop`, or to `shop/production` for an environment. */
 async function namesOfProjects(api: Parameters<typeof findRequest>[0]): Promise<ReadonlyMap<string, string>> {
   const all = await api.list<Project>('/v1/projects', { include: 'environments' });
   const names = new Map(all.map(({ id, name }) => [id, name]));

@@ -4,6 +4,7 @@ import type { Api } from '../api/api';
 import { Refusal, withinContent } from '../api/refusal';
 import type { Context } from '../command-line/command';
 import { aCommand, aGroup, noteOption, running } from '../command-line/command';
+import type { Examples } from '../command-line/examples';
 import { readValue } from '../configs/given-value';
 import { findSchema } from '../configs/find-schema';
 import type { Deleted, DeletedKind } from '../deletions/deleted-things';
@@ -19,7 +20,7 @@ interface Schema {
   readonly draft: string;
   readonly updatedAt: string;
   readonly content: JsonValue;
-  /** Missing in answers of older releases. */
+  /** Older nodes do not send it. */
   readonly projectId?: string | null;
 }
 
@@ -29,7 +30,7 @@ const deletedSchemas: DeletedKind<Schema & Deleted> = {
   nameOf: ({ name }) => name,
 };
 
-/** Of what a new content would break. */
+/** The maximum number of validation errors listed for a rejected schema change. */
 const mostLines = 20;
 
 interface Options {
@@ -38,26 +39,30 @@ interface Options {
 }
 
 export const schemaCommand = (): Command =>
-  aGroup('schema', 'list, show, create, change and delete schemas, and bring them back', [
+  aGroup('schema', 'Manage JSON Schemas', [
     listCommand(),
     getCommand(),
-    writeCommand('create', 'create a schema; with --project its administrators may change it'),
-    writeCommand('change', 'give a schema another content; refused if a config would break'),
+    writeCommand('create', "Create a schema. With --project, the project's administrators can change it", [
+      'cg schema create service -f service.schema.json',
+      `cg schema create flag '{"type": "boolean"}' -p shop`,
+    ]),
+    writeCommand('change', 'Update a schema, unless that would make a config invalid', [
+      'cg schema change service -f service.schema.json --note "Add the timeout field"',
+    ]),
     deleteCommand(),
     restoreCommand(),
   ]);
 
 const listCommand = (): Command =>
-  aCommand('list', 'list all schemas; with --project those that belong to it')
-    .option('--deleted', 'those that you can bring back')
+  aCommand('list', 'List all schemas, or only those owned by --project', ['cg schema list', 'cg schema list -p shop'])
+    .option('--deleted', 'List deleted schemas that can be restored')
     .action(
       running(async (context, { deleted }: { readonly deleted?: true }) => {
         const { api, out, givenProject } = context;
         if (deleted) return listDeleted(api, out, deletedSchemas);
         const owner = givenProject === undefined ? undefined : await ownerIn(context);
         const items = await api.list<Schema>('/v1/schemas', { projectId: owner?.id });
-        if (items.length === 0)
-          out.tell(owner ? `${owner.name} has no schemas of its own.` : 'There is no schema yet.');
+        if (items.length === 0) out.tell(owner ? `${owner.name} does not own any schemas.` : 'No schemas exist yet.');
         const names = await namesOfOwners(api, items);
         out.list(items, {
           NAME: ({ name }) => name,
@@ -69,28 +74,28 @@ const listCommand = (): Command =>
       }),
     );
 
-/** Schemas belong to projects, and not to environments. */
+/** Schemas belong to base projects, not to environments. */
 async function ownerIn({ api, chosenProject }: Context): Promise<Pick<Project, 'id' | 'name'>> {
   const project = await chosenProject();
   return project.parentId === null ? project : api.get<Project>(`/v1/projects/${project.parentId}`);
 }
 
-/** Of those projects that the caller sees. */
+/** Returns the names of the owning projects that the user can see. */
 async function namesOfOwners(api: Api, items: readonly Schema[]): Promise<ReadonlyMap<string, string>> {
   if (!items.some(({ projectId }) => projectId)) return new Map();
   return new Map((await api.list<Project>('/v1/projects')).map(({ id, name }) => [id, name]));
 }
 
 const getCommand = (): Command =>
-  aCommand('get', 'print a schema')
-    .argument('<name>')
+  aCommand('get', 'Print a schema', ['cg schema get service', 'cg schema get service -o yaml'])
+    .argument('<name>', 'Schema name')
     .action(running(async ({ api, out }, name: string) => out.value((await read(api, name)).content)));
 
-const writeCommand = (verb: 'create' | 'change', summary: string): Command =>
-  aCommand(verb, summary)
-    .argument('<name>')
+const writeCommand = (verb: 'create' | 'change', summary: string, examples: Examples): Command =>
+  aCommand(verb, summary, examples)
+    .argument('<name>', 'Schema name')
     .argument('[schema]', 'JSON Schema')
-    .option('-f, --file <file>', 'read it from a file: JSON or YAML; - is a pipe')
+    .option('-f, --file <file>', 'Read the schema from a JSON or YAML file, or - for standard input')
     .addOption(noteOption())
     .action(
       running(async (context, name: string, text: string | undefined, { file, note }: Options) => {
@@ -98,17 +103,17 @@ const writeCommand = (verb: 'create' | 'change', summary: string): Command =>
         const { value: content } = await readValue(text, file);
         if (verb === 'create') {
           const created = await create(context, { name, content, note });
-          return out.object(created, `Created the schema ${name}.`);
+          return out.object(created, `Created schema ${name}.`);
         }
         const { id, version: expectedVersion } = await read(api, name);
         const changed = await api
           .change<Schema>('PUT', `/v1/schemas/${id}`, { content, expectedVersion, note })
           .catch((error: unknown) => tellBroken(api, error));
-        out.object(changed, `The schema ${name} is at version ${changed.version}.`);
+        out.object(changed, `Updated schema ${name} to version ${changed.version}.`);
       }),
     );
 
-/** Adds the configs that the new content would refuse. */
+/** Rethrows the error with a list of the configs that the new schema would reject. */
 async function tellBroken(api: Api, error: unknown): Promise<never> {
   if (!(error instanceof Refusal) || error.breaks.length === 0) throw error;
   const placeOf = await placesOf(api, error.breaks);
@@ -124,7 +129,9 @@ async function tellBroken(api: Api, error: unknown): Promise<never> {
   throw error;
 }
 
-/** Without `--project`, schemas of system administrators belong to no project, and those of others to theirs. */
+/**
+ * Without `--project`, a system administrator's schema has no owner, and another user's belongs to the current project.
+ */
 async function create(context: Context, wanted: object): Promise<Schema> {
   const { api, givenProject } = context;
   const make = (more: object = {}) => api.change<Schema>('POST', '/v1/schemas', { ...wanted, ...more });
@@ -139,9 +146,9 @@ async function create(context: Context, wanted: object): Promise<Schema> {
 }
 
 const deleteCommand = (): Command =>
-  aCommand('delete', 'delete a schema that no config uses')
-    .argument('<name>')
-    .option('--yes', 'do it')
+  aCommand('delete', 'Delete a schema that no config uses', ['cg schema delete legacy --yes'])
+    .argument('<name>', 'Schema name')
+    .option('--yes', 'Confirm the deletion')
     .addOption(noteOption())
     .action(
       running(
@@ -149,26 +156,28 @@ const deleteCommand = (): Command =>
           const { id, version } = await read(api, name);
           const preview = await requireYes(api, {
             path: `/v1/schemas/${id}`,
-            what: `the schema ${name}, version ${version}`,
+            what: `schema ${name} (version ${version})`,
             kind: 'other',
             yes,
           });
           await api.change('DELETE', `/v1/schemas/${id}`, undefined, { expectedVersion: version, note });
-          out.tell(`Deleted the schema ${name}.${describeReturn(preview, `schema restore ${id}${target}`)}`);
+          out.tell(`Deleted schema ${name}.${describeReturn(preview, `schema restore ${id}${target}`)}`);
         },
       ),
     );
 
 const restoreCommand = (): Command =>
-  aCommand('restore', 'bring a deleted schema back with all its versions, within 24 hours')
-    .argument('<schema>', 'its name or id; cg schema list --deleted shows them')
-    .option('--name <name>', 'another name for it, if somebody has taken the old one')
+  aCommand('restore', 'Restore a schema that was deleted in the last 24 hours, with all its versions', [
+    'cg schema restore legacy',
+  ])
+    .argument('<schema>', 'Name or ID, as shown by cg schema list --deleted')
+    .option('--name <name>', 'New name, if the old one is now in use')
     .action(
       running(async ({ api, out }, given: string, { name }: { readonly name?: string }) => {
         const { id } = await findDeleted(api, given, deletedSchemas);
         const restored = await restoreAs<Schema>(api, `/v1/schemas/${id}`, 'name', name);
         out.object(restored, '');
-        out.tell(`The schema ${restored.name} is back, at version ${restored.version}.`);
+        out.tell(`Restored schema ${restored.name} at version ${restored.version}.`);
       }),
     );
 

@@ -15,7 +15,7 @@ const listed = (keys: readonly string[]): string =>
 
 type SecretContext = Pick<Context, 'api' | 'out' | 'target'>;
 
-/** Who gets the new value, or how a config comes to refer to the secret. */
+/** Reports which configs and instances get the new value, or how to reference the secret if none does. */
 export async function tellWhoGetsIt(
   { api, out, target }: SecretContext,
   project: Project,
@@ -25,19 +25,22 @@ export async function tellWhoGetsIt(
   const [first] = usedBy;
   if (first === undefined) {
     if (secret.namedBy.length === 0)
-      out.tell(`No config refers to it yet: cg set 'KEY#/PLACE' --secret ${shellWord(name)}${target}`);
+      out.tell(`No config references it yet. To use it, run: cg set 'KEY#/PATH' --secret ${shellWord(name)}${target}`);
     return;
   }
   out.tell(
-    `${usedBy.length === 1 ? 'This config has' : 'These configs have'} a new version with it: ${listed(usedBy)}.`,
+    'Published a new version of ' +
+      `${usedBy.length === 1 ? 'the config that references' : 'the configs that reference'} it: ${listed(usedBy)}.`,
   );
   const { items } = await api.get<Pick<Instances, 'items'>>(`/v1/projects/${project.id}/instances`);
   const running = items.filter(({ lost }) => !lost).length;
   if (running > 0)
-    out.tell(`In use by ${describeProcesses(running)}. To wait until all have it: cg wait ${first}${target}`);
+    out.tell(
+      `In use by ${describeProcesses(running)}. To wait until all have the new value, run: cg wait ${first}${target}`,
+    );
 }
 
-/** Configs that name the secret and get no value, with the commands that publish them again. */
+/** Warns about configs whose reference to the secret is not resolved, and shows how to republish them. */
 export async function tellNamed({ api, out, target }: SecretContext, project: Project, secret: Secret): Promise<void> {
   const { name, namedBy } = secret;
   for (const key of namedBy.slice(0, mostNamed)) {
@@ -46,8 +49,9 @@ export async function tellNamed({ api, out, target }: SecretContext, project: Pr
     if (!place) continue;
     const where = shellWord(describePlaceOf({ key, ...place }));
     out.tell(
-      `${key} names ${name}, but is older than the first secret here, so services get the name. Publish it again: cg set ${where} --secret ${shellWord(name)}${target}`,
+      `${key} references ${name} but predates this project's first secret, so services get the unresolved ` +
+        `reference. To republish it, run: cg set ${where} --secret ${shellWord(name)}${target}`,
     );
   }
-  if (namedBy.length > mostNamed) out.tell(`So do ${namedBy.length - mostNamed} more configs.`);
+  if (namedBy.length > mostNamed) out.tell(`The same applies to ${namedBy.length - mostNamed} more configs.`);
 }

@@ -6,30 +6,31 @@ import type { Output } from '../command-line/output';
 import { stop } from '../command-line/stopped';
 import { reasonOf } from '../files/system-error';
 
-/** Reads the value of a secret from a file, from a pipe, or from the terminal, which does not show it. */
+/** Reads a secret's value from a file, from standard input, or from a hidden prompt. */
 export async function readSecret(name: string, file: string | undefined, out: Output): Promise<string> {
   const value = await readValue(name, file, out);
   const whitespace = describeOuterWhitespace(value);
-  // Most tools end a file with a line break, and most passwords have none.
+  // Most tools end a file with a line break, but most passwords do not contain one.
   if (file !== undefined && /^[^\n]*\n$/.test(value))
-    out.tell(`${whitespace} A pipe leaves the line break out: cg secret set ${name} < FILE`);
+    out.tell(`${whitespace} To drop the line break, use standard input: cg secret set ${name} < FILE`);
   else if (whitespace !== undefined) out.tell(whitespace);
   if (/\r[^\n]|\r\n./.test(value))
-    out.tell('The value has carriage returns (CR), which some programs reject in a key.');
+    out.tell('The value contains carriage returns (CR), which some programs reject in a key.');
   if (value.includes('\0'))
-    out.tell('The value has NUL characters. If it comes from a UTF-16 file, save that as UTF-8.');
+    out.tell('The value contains NUL characters. If it comes from a UTF-16 file, save that file as UTF-8.');
   return value;
 }
 
 async function readValue(name: string, file: string | undefined, out: Output): Promise<string> {
   if (file !== undefined) return required(textIn(readBytes(file), file, out), `${file} is empty.`);
   if (process.stdin.isTTY === true) {
-    const typed = await ask(`Value of ${name}`, { option: 'a pipe or --file', isSecret: true });
-    return required(typed, 'Nothing was typed.');
+    const typed = await ask(`Value of ${name}`, { option: 'standard input or --file', isSecret: true });
+    return required(typed, 'No value was entered.');
   }
   const piped = textIn(await buffer(process.stdin), 'The piped value', out);
-  // `echo` adds a line break to a password, but an SSH key does not load without its last one.
-  return required(piped.replace(/^([^\n]*?)\r?\n$/, '$1'), 'The pipe is empty.');
+  // Strip the line break that `echo` adds to a single line. Keep it in multi-line values: an SSH key does not load
+  // without it.
+  return required(piped.replace(/^([^\n]*?)\r?\n$/, '$1'), 'Standard input is empty.');
 }
 
 const required = (value: string, why: string): string =>
@@ -39,7 +40,7 @@ function readBytes(file: string): Buffer {
   try {
     return readFileSync(file);
   } catch (error) {
-    return stop('failed', `${file} cannot be read: ${reasonOf(error as Error)}.`);
+    return stop('failed', `Cannot read ${file}: ${reasonOf(error as Error)}.`);
   }
 }
 
@@ -56,7 +57,7 @@ function textIn(bytes: Buffer, what: string, out: Output): string {
   } catch {
     return stop(
       'differs',
-      `${what} is no text in UTF-8, and a secret is one. Put it as Base64: base64 FILE | cg secret set NAME`,
+      `${what} is not valid UTF-8, which secrets must be. Encode it as Base64: base64 FILE | cg secret set NAME`,
     );
   }
 }

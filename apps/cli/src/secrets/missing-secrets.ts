@@ -6,7 +6,10 @@ import { describePlace } from '../projects/find-project';
 import type { Project } from '../projects/find-project';
 import { secretsOf } from './secrets';
 
-/** The commands that put the secrets which these errors miss. `target` names the project, as in all proposed commands. */
+/**
+ * Returns a hint for each secret that these errors report as missing. `target` holds the project flags for the
+ * suggested command.
+ */
 export function waysToPut(errors: readonly InputError[], target: string): readonly string[] {
   const names = errors.flatMap(({ keyword, missing }) =>
     keyword === '$secret' && missing !== undefined ? [missing] : [],
@@ -14,11 +17,15 @@ export function waysToPut(errors: readonly InputError[], target: string): readon
   return [...new Set(names)].map((name) => wayToPut(name, target));
 }
 
-const wayToPut = (name: string, target: string): string => `To put it: cg secret set ${shellWord(name)}${target}`;
+const wayToPut = (name: string, target: string): string =>
+  `To create it, run: cg secret set ${shellWord(name)}${target}`;
 
-/** As long as a project has no secret, the server takes the name of one for any other content. */
+/** Fails if the project has no secrets at all, because the server would then store a reference as ordinary content. */
 export async function requireSecret({ api, target }: Context, project: Project, name: string): Promise<void> {
   if ((await secretsOf(api, project)).length > 0) return;
   const place = await describePlace(api, project);
-  stop('differs', [`${place} has no secret yet, so services would get the name for a value.`, wayToPut(name, target)]);
+  stop('differs', [
+    `${place} has no secrets yet, so services would get the unresolved reference.`,
+    wayToPut(name, target),
+  ]);
 }

@@ -11,7 +11,10 @@ import { describePlaceOf, secretsOf, usedSecrets } from './secrets';
 type ApiContext = Pick<Context, 'api' | 'target'>;
 type Held = Pick<StoredConfig, 'key' | 'content'>;
 
-/** Stops where a text would take the place of a secret: whoever types a new password there means the secret. */
+/**
+ * Fails if a plain string would replace a secret reference. A user who types a new password there most likely means to
+ * rotate the secret.
+ */
 export async function requireKeptSecrets(
   { api, target }: ApiContext,
   project: Project,
@@ -27,20 +30,20 @@ export async function requireKeptSecrets(
   stop(
     'failed',
     hangingIndent([
-      `${describePlaceOf(lost)} is the secret ${name}. Nothing was changed.`,
-      `To give the secret another value: cg secret set ${shellWord(name)}${target}`,
-      'To put a text there that everybody can read, add --plain.',
+      `${describePlaceOf(lost)} references the secret ${name}. Nothing was changed.`,
+      `To rotate the secret, run: cg secret set ${shellWord(name)}${target}`,
+      'To replace the reference with plain text that all project members can read, add --plain.',
     ]),
   );
 }
 
-/** Whether publishing the same content again makes references of the names in it. */
+/** Whether the config has unresolved references, which republishing the same content would activate. */
 export async function isOnlyNaming({ api }: Pick<Context, 'api'>, project: Project, held: Held): Promise<boolean> {
   if (secretPlaces(held.content).next().done) return false;
   return (await secretsOf(api, project)).some(({ namedBy }) => namedBy.includes(held.key));
 }
 
-/** For whoever has just put a reference in the place of a text. */
+/** Warns when a reference replaces a plain string, because the old value remains in the history. */
 export function tellReplacedTexts(
   { out, target }: Pick<Context, 'out' | 'target'>,
   key: string,
@@ -51,7 +54,8 @@ export function tellReplacedTexts(
     if (name === undefined || typeof before !== 'string' || before === '') continue;
     const place = describePlaceOf({ key, pointer, name });
     out.tell(
-      `The history still shows what stood at ${place}. Make it worthless: change that password or key, then cg secret set ${shellWord(name)}${target}`,
+      `The previous value of ${place} is still visible in the history. Change that password or key, then run: cg ` +
+        `secret set ${shellWord(name)}${target}`,
     );
   }
 }

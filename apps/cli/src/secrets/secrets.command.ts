@@ -14,20 +14,22 @@ import type { Secret } from './secrets';
 import { pathOfSecrets, secretsOf } from './secrets';
 
 export const secretCommand = (): Command =>
-  aGroup('secret', 'list, set and delete secrets, whose values only services get', [
+  aGroup('secret', 'Manage secrets, whose values only services can read', [
     listCommand(),
     setCommand(),
     deleteCommand(),
   ]);
 
 const listCommand = (): Command =>
-  aCommand('list', 'list the secrets of a project, and which configs refer to them; never a value').action(
+  aCommand('list', "List a project's secrets and the configs that reference them. Values are never shown", [
+    'cg secret list -p shop/production',
+  ]).action(
     running(async (context) => {
       const { api, out } = context;
       const project = await context.chosenProject();
       const items = await api.list<Secret>(pathOfSecrets(project));
       if (items.length === 0)
-        out.tell(`${project.name} has no secrets. To make one: cg secret set NAME${context.target}`);
+        out.tell(`${project.name} has no secrets. To create one, run: cg secret set NAME${context.target}`);
       out.list(items, {
         NAME: ({ name }) => name,
         VERSION: ({ version }) => version,
@@ -40,7 +42,7 @@ const listCommand = (): Command =>
     }),
   );
 
-/** Configs that a promotion brings may refer to them. */
+/** Reports the base project's secrets that this environment lacks, because promoted configs may reference them. */
 async function tellLacking({ api, out, target }: Context, project: Project, items: readonly Secret[]): Promise<void> {
   if (project.parentId === null) return;
   const lacking = (await ofParent(api, project.parentId))
@@ -48,11 +50,12 @@ async function tellLacking({ api, out, target }: Context, project: Project, item
     .filter((name) => items.every((own) => own.name !== name));
   if (lacking.length > 0)
     out.tell(
-      `${project.name} lacks what its project has: ${lacking.join(', ')}. To put one: cg secret set NAME${target}`,
+      `${project.name} is missing these secrets of its base project: ${lacking.join(', ')}. To create one, run: ` +
+        `cg secret set NAME${target}`,
     );
 }
 
-/** None for somebody who has a role in the environment alone. */
+/** Returns an empty list if the user only has a role in the environment. */
 const ofParent = (api: Api, id: string): Promise<readonly Secret[]> =>
   secretsOf(api, { id }).catch((error: unknown) => {
     if (error instanceof Refusal && error.status === 403) return [];
@@ -66,30 +69,30 @@ interface SetOptions {
 }
 
 const noArgument =
-  'The value is no argument: shells keep what is typed, and others on this machine see with what programs are started. ' +
-  'Leave it out, and type it when you are asked; or give it with a pipe or --file.';
+  'Do not pass the value as an argument: it would be saved in your shell history and be visible to other users ' +
+  'of this machine. Enter it at the prompt, or use standard input or --file.';
 
 const setHelp = `
-Configs that refer to the secret get a new version immediately, without approval.
-A piped single line loses its final line break; a multi-line value is kept as it is.
-
-Examples:
-  cg secret set db-password
-  openssl rand -hex 32 | cg secret set session-key
-  cg secret set deploy-key --file id_ed25519`;
+Configs that reference the secret get a new version immediately, without approval.
+A piped single line loses its final line break; a multi-line value is stored unchanged.`;
 
 const setCommand = (): Command =>
-  aCommand('set', 'give a secret its value: you are asked for it, or it comes from a pipe or a file')
-    .argument('<name>')
-    .option('-f, --file <file>', 'read the value from a file, as it is')
-    .option('--create', 'only if there is no secret of this name')
+  aCommand('set', 'Create or rotate a secret, reading its value from a prompt, standard input or a file', [
+    '# Enter the value at a hidden prompt',
+    'cg secret set db-password',
+    'openssl rand -hex 32 | cg secret set session-key',
+    'cg secret set deploy-key --file id_ed25519',
+  ])
+    .argument('<name>', 'Secret name')
+    .option('-f, --file <file>', 'Read the value verbatim from a file')
+    .option('--create', 'Fail if the secret already exists')
     .addOption(
-      new Option('--expected-version <n>', 'only if this is its version still')
+      new Option('--expected-version <n>', 'Fail unless the secret is at this version')
         .argParser(wholeNumber)
         .conflicts('create'),
     )
     .addHelpText('after', setHelp)
-    // Refused with a reason, and without repeating the value as commander would.
+    // Reject extra arguments here, because commander's error would echo the secret.
     .allowExcessArguments()
     .hook('preAction', (_, { args }) => void (args.length > 1 && stop('failed', noArgument)))
     .action(
@@ -101,41 +104,42 @@ const setCommand = (): Command =>
         const body = { value, expectedVersion: create ? 0 : expectedVersion };
         const secret = await api.change<Secret>('PUT', path, body).catch((error: unknown) => {
           if (!create || !(error instanceof Refusal) || error.code !== 'version-conflict') throw error;
-          return stop(
-            'differs',
-            `${project.name} has a secret ${name} already. To replace its value, leave out --create.`,
-          );
+          return stop('differs', `Secret ${name} already exists in ${project.name}. To rotate it, omit --create.`);
         });
-        out.object(secret, `${name} is at version ${secret.version} in ${project.name}.`);
+        out.object(secret, `Set secret ${name} in ${project.name} (version ${secret.version}).`);
         await tellWhoGetsIt(context, project, secret);
         await tellNamed({ api, out, target }, project, secret);
       }),
     );
 
 const deleteCommand = (): Command =>
-  aCommand('delete', 'delete a secret that no config refers to')
-    .argument('<name>')
-    .option('--yes', 'do it')
+  aCommand('delete', 'Delete a secret that no config references', ['cg secret delete old-password --yes'])
+    .argument('<name>', 'Secret name')
+    .option('--yes', 'Confirm the deletion')
     .action(
       running(async ({ api, out, chosenProject }, name: string, { yes }: { readonly yes?: true }) => {
         const project = await chosenProject();
         const found = (await api.list<Secret>(pathOfSecrets(project))).find((each) => each.name === name);
-        if (!found) return stop('failed', `${project.name} has no secret ${name}. cg secret list shows them.`);
+        if (!found)
+          return stop('failed', `${project.name} has no secret ${name}. Run \`cg secret list\` to see its secrets.`);
         const { usedBy, version: expectedVersion } = found;
         if (usedBy.length > 0)
-          stop('failed', `${name} is in use: ${usedBy.join(', ')}. Change these configs of ${project.name} first.`);
+          stop(
+            'failed',
+            `${name} is referenced by ${usedBy.join(', ')}. Remove the references in ${project.name} first.`,
+          );
         if (!yes)
           stop(
             'failed',
             hangingIndent([
-              `This would delete the secret ${shellWord(name)} of ${project.name}.`,
-              'No config refers to it. Its value cannot come back.',
-              'To do it, add --yes.',
+              `This would delete secret ${shellWord(name)} from ${project.name}.`,
+              'No config references it. Its value cannot be restored.',
+              'Add --yes to confirm.',
             ]),
           );
         await api.change('DELETE', `${pathOfSecrets(project)}/${encodeURIComponent(name)}`, undefined, {
           expectedVersion,
         });
-        out.tell(`Deleted the secret ${name} of ${project.name}.`);
+        out.tell(`Deleted secret ${name} from ${project.name}.`);
       }),
     );

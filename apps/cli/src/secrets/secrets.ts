@@ -5,21 +5,23 @@ import { Refusal } from '../api/refusal';
 import type { StoredConfig } from '../configs/stored-config';
 import type { Project } from '../projects/find-project';
 
-/** What is known of a secret without its value. */
+/** A secret's metadata, without its value. */
 export interface Secret {
   readonly name: string;
   readonly version: number;
   readonly updatedAt: string;
   readonly updatedByName: string | null;
-  /** The keys of the configs that refer to it. */
+  /** The keys of the configs that reference it. */
   readonly usedBy: readonly string[];
-  /** Those that name it, but were written before the project had a secret: services get the name and no value. */
+  /**
+   * The keys of configs that name it but predate the project's first secret. Services get their references unresolved.
+   */
   readonly namedBy: readonly string[];
 }
 
 export const pathOfSecrets = ({ id }: Pick<Project, 'id'>): string => `/v1/projects/${id}/secrets`;
 
-/** None on a node of a release without secrets. */
+/** Returns an empty list on nodes that do not support secrets yet. */
 export async function secretsOf(api: Api, project: Pick<Project, 'id'>): Promise<readonly Secret[]> {
   try {
     return await api.list<Secret>(pathOfSecrets(project));
@@ -33,7 +35,7 @@ export interface UsedSecret extends SecretPlace {
   readonly key: string;
 }
 
-/** Where configs refer to secrets. What only looks like that is content like any other, and left out. */
+/** Lists the active secret references in the configs. Content that only looks like a reference is omitted. */
 export async function usedSecrets(
   api: Api,
   project: Pick<Project, 'id'>,
@@ -45,5 +47,5 @@ export async function usedSecrets(
   return named.filter(({ key, name }) => users.get(name)?.has(key) === true);
 }
 
-/** `checkout#/password` */
+/** Formats a reference's path, such as `checkout#/password`. */
 export const describePlaceOf = ({ key, pointer }: UsedSecret): string => (pointer === '' ? key : `${key}#${pointer}`);

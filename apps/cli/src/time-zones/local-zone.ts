@@ -19,8 +19,8 @@ export function namedZone(name: string): TimeZone | undefined {
 }
 
 /**
- * The machine's time zone, with `TZ` read as the C library reads it. `Date` cannot be used: for a path it ignores daylight
- * saving time, and for most POSIX rules it uses UTC. Undefined if `TZ` is not a time zone.
+ * Returns the machine's time zone, interpreting `TZ` as the C library does, or undefined if `TZ` is invalid. `Date`
+ * cannot be used: it ignores daylight saving time for a path, and falls back to UTC for most POSIX rules.
  */
 export function localZone({ TZ, TZDIR }: NodeJS.ProcessEnv = process.env): TimeZone | undefined {
   const setting = TZ?.replace(/^:/, '');
@@ -39,7 +39,7 @@ function canonicalZone(given: string | undefined): TimeZone | undefined {
   return namedZone(new Intl.DateTimeFormat('en', { timeZone }).resolvedOptions().timeZone);
 }
 
-/** Undefined where Node has no name for the zone, although the type says otherwise. */
+/** Returns undefined if Node has no name for the zone, despite the declared type. */
 const runtimeZoneName = (): string | undefined => new Intl.DateTimeFormat().resolvedOptions().timeZone;
 
 /**

@@ -10,7 +10,7 @@ const grammar = new RegExp(`^${name}(${clock})(?:(${name})(${clock})?(?:${change
 
 /** Parses a POSIX `TZ` rule such as `CET-1CEST,M3.5.0,M10.5.0/3` (RFC 8536, section 3.3). Node ignores most of them. */
 export function parsePosixRule(text: string): OffsetAt | undefined {
-  // Without dates, the C library applies those of the United States.
+  // If the rule has no dates, the C library uses those of the United States.
   const [, west, summerName, summerWest, startDay = 'M3.2.0', startTime = '2', endDay = 'M11.1.0', endTime = '2'] =
     grammar.exec(text) ?? [];
   if (west === undefined || Math.abs(durationOf(west)) >= dayMs) return undefined;

@@ -4,7 +4,9 @@ import { parsePosixRule } from './posix-rule';
 
 const headerBytes = 44;
 
-/** Reads a TZif file of version 2 or later (RFC 8536), such as `/etc/localtime`. Undefined if the path is anything else. */
+/**
+ * Reads a TZif file of version 2 or later (RFC 8536), such as `/etc/localtime`. Returns undefined for anything else.
+ */
 export function readZoneFile(path: string): OffsetAt | undefined {
   try {
     return statSync(path).isFile() ? parseZoneFile(readFileSync(path)) : undefined;
@@ -16,7 +18,7 @@ export function readZoneFile(path: string): OffsetAt | undefined {
 
 function parseZoneFile(file: Buffer): OffsetAt | undefined {
   if (!/^TZif[2-9]/.test(file.toString('latin1', 0, 5))) return undefined;
-  // The first block repeats the data with 32-bit times, for readers of version 1.
+  // Skip the first block, which repeats the data with 32-bit times for version 1 readers.
   const { count, times, typeIndexes, types, end } = layoutOf(file, layoutOf(file, 0, 4).end, 8);
   const offsetOf = (type: number): number => file.readInt32BE(types + type * 6) * 1_000;
   const transitions = Array.from({ length: count }, (_, index) => ({
@@ -31,7 +33,7 @@ function parseZoneFile(file: Buffer): OffsetAt | undefined {
   };
 }
 
-/** The number of transitions, and the byte offsets of the parts of the block whose header begins at `start`. */
+/** Returns the transition count and section offsets of the block whose header starts at `start`. */
 function layoutOf(file: Buffer, start: number, timeBytes: number) {
   const field = (index: number): number => file.readUInt32BE(start + 20 + index * 4);
   const [flags, leapSeconds, count, typeCount, nameBytes] = [

@@ -12,7 +12,7 @@ interface Value {
   readonly valid: boolean;
 }
 
-/** Gives each value the type of its schema, one a line, and keeps which line that is. */
+/** A TypeScript program that assigns each value to its schema's type, one per line, and maps lines back to values. */
 class Program {
   readonly #lines: string[] = ['export {};'];
   readonly values = new Map<string, Value>();
@@ -36,7 +36,10 @@ class Program {
   }
 }
 
-/** Valid values that their type refuses, with the reason, and invalid ones that it takes. */
+/**
+ * Compiles the programs. Returns the valid values that their type rejects, with the error, and the invalid ones that it
+ * accepts.
+ */
 async function judge(...programs: readonly Program[]) {
   const errors = await typeErrors(Object.fromEntries(programs.map(({ file, text }) => [file, text])));
   const values = new Map(programs.flatMap((program) => [...program.values]));
@@ -49,7 +52,7 @@ async function judge(...programs: readonly Program[]) {
   };
 }
 
-/** By the folder of the suite. */
+/** Drafts by the suite's directory name. */
 const drafts = {
   draft4: 'draft-04',
   draft6: 'draft-06',
@@ -93,17 +96,17 @@ async function programOf(folder: keyof typeof drafts): Promise<Program> {
   return program;
 }
 
-/** What these files call wrong, a type can say. Of most others TypeScript has no word for the rule. */
+/** Suite files whose rules a type can express. TypeScript cannot express most of the others. */
 const sayable = / (?:type|enum|const|properties|required|boolean_schema)\.json \| /;
 const unsayable: readonly (readonly [RegExp, string])[] = [
-  [/ float is /, 'whole numbers are no type of their own'],
-  [/ additionalProperties interaction /, 'the type of other members covers those that have a name'],
+  [/ float is /, 'TypeScript has no integer type'],
+  [/ additionalProperties interaction /, 'an index signature also covers named properties'],
 ];
-/** `{}` has them, whatever JSON says. */
+/** TypeScript's `{}` has these properties, unlike a JSON object. */
 const inherited = /Javascript object property names/;
 
-describeUnless(installedByGate(withoutSuite), 'the official JSON Schema test suite', () => {
-  it('has no valid value that its type refuses, and none that is plainly wrong that its type takes', async () => {
+describeUnless(installedByGate(withoutSuite), 'types generated for the official JSON Schema test suite', () => {
+  it('accept every valid value, and reject invalid values where a type can express the rule', async () => {
     const programs = await Promise.all((Object.keys(drafts) as (keyof typeof drafts)[]).map(programOf));
     const { refused, taken } = await judge(...programs);
     expect(refused.filter((what) => !inherited.test(what))).toEqual([]);
@@ -117,7 +120,7 @@ const namesIn = (...path: readonly string[]): readonly string[] =>
   existsSync(join(store, ...path)) ? readdirSync(join(store, ...path)) : [];
 const valueOf = (...path: readonly string[]): unknown => JSON.parse(readFileSync(join(store, ...path), 'utf8'));
 
-it('documents of schemastore.org have the types of their schemas', async () => {
+it('types generated for schemastore.org schemas accept their valid documents and reject most invalid ones', async () => {
   const program = new Program('schemastore.ts');
   const folders = namesIn().filter((name) => name !== 'ATTRIBUTION.md');
   for (const folder of folders) {
@@ -132,7 +135,7 @@ it('documents of schemastore.org have the types of their schemas', async () => {
   }
   const { refused, taken } = await judge(program);
   expect(refused).toEqual([]);
-  // A type that takes everything would not do: most mistakes of people are refused by an editor already.
+  // Guard against types that accept everything: the compiler should catch most real mistakes.
   const invalid = [...program.values.values()].filter(({ valid }) => !valid);
   expect(taken.length).toBeLessThan(0.4 * invalid.length);
 });

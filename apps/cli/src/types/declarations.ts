@@ -3,13 +3,15 @@ import { quote, text, union, unknown } from './type';
 
 const longestLine = 110;
 
-/** Writes types as TypeScript. Names, literals and comments by users are escaped, so they cannot become code. */
+/**
+ * Renders types as TypeScript. User-supplied names, literals and comments are escaped, so that they cannot inject code.
+ */
 export class Declarations {
   readonly #names = new Map<TypeName, string>();
   readonly #taken = new Set<string>();
   readonly #waiting: TypeName[] = [];
 
-  /** Declares this type and all types that it refers to, in the order of their first use. */
+  /** Declares this type and every type that it references, in order of first use. */
   write(first: TypeName): string {
     this.#nameOf(first);
     const texts: string[] = [];
@@ -36,7 +38,7 @@ export class Declarations {
     return name;
   }
 
-  /** Writes `head`, the type and a semicolon. The members of a long union get a line each. */
+  /** Renders `head`, the type and a semicolon. A long union is split into one member per line. */
   #withType(head: string, type: Type, indent: string): string {
     const line = `${indent}${head} ${this.#textOf(type, indent)};\n`;
     if (type.is !== 'union' || line.length <= longestLine || /[{\n]/.test(line.slice(0, -1))) return line;
@@ -44,7 +46,7 @@ export class Declarations {
     return `${indent}${head}${parts.join('')};\n`;
   }
 
-  /** `isPart`: inside something that binds more closely than a union, so a union needs parentheses. */
+  /** `isOperand` means that the context binds more tightly than a union, so a union needs parentheses. */
   #textOf(type: Type, indent: string, isPart = false): string {
     switch (type.is) {
       case 'text':
@@ -85,21 +87,18 @@ export class Declarations {
   }
 }
 
-/** In TypeScript an index signature has to cover the named members too. */
+/** TypeScript requires an index signature to cover the named properties too. */
 function othersOf(members: readonly Member[], others: Type): Type {
   const isAnyMissing = members.some(({ isRequired }) => !isRequired);
   return union([others, ...members.map(({ type }) => type), ...(isAnyMissing ? [text('undefined')] : [])]);
 }
 
 function typeOf({ wanted, type }: TypeName): Type {
-  if (!type) throw new Error(`the type ${wanted} was written before it was read`);
+  if (!type) throw new Error(`type ${wanted} was rendered before its schema was read`);
   return type;
 }
 
-/**
- * What to write for a named type: `number` itself instead of an alias for it, and `unknown` for one that consists only of
- * itself.
- */
+/** Inlines trivial aliases, such as one for `number`, and replaces a purely circular type with `unknown`. */
 function typeToWrite(name: TypeName): Type {
   const type = typeOf(name);
   if (consistsOf(type, name)) return unknown;
@@ -107,7 +106,7 @@ function typeToWrite(name: TypeName): Type {
   return type.is === 'text' ? type : { is: 'named', name };
 }
 
-/** TypeScript allows a type in its own members and items, but not in its own union. */
+/** TypeScript allows a type to reference itself in its properties and items, but not directly in its own union. */
 function consistsOf(type: Type, name: TypeName, seen = new Set<TypeName>()): boolean {
   if (type.is === 'union' || type.is === 'intersection') return type.types.some((one) => consistsOf(one, name, seen));
   if (type.is !== 'named') return false;

@@ -5,16 +5,16 @@ import { intersection, isUnknown, never, noComment, quote, text, union, unknown 
 
 type JsonObject = Readonly<Record<string, unknown>>;
 
-/** Kinds of JSON values, as a set of bits. */
+/** The kinds of JSON values, as a bit set. */
 const kinds = { null: 1, boolean: 2, number: 4, string: 8, array: 16, object: 32 } as const;
 type Kind = keyof typeof kinds;
 const allKinds = 63;
-/** The order in a union, the most interesting first. */
+/** The order of kinds in a union, most informative first. */
 const eachKind: readonly Kind[] = ['object', 'array', 'string', 'number', 'boolean', 'null'];
 const kindsIn = (set: number): readonly Kind[] => eachKind.filter((kind) => (set & kinds[kind]) !== 0);
 
 const openObject: Type = { is: 'object', members: [], others: unknown };
-/** The type of a value of which only the kind is known. */
+/** The widest type of each kind. */
 const anyOfKind: Readonly<Record<Kind, Type>> = {
   ...{ null: text('null'), boolean: text('boolean'), number: text('number'), string: text('string') },
   ...{ array: { is: 'list', items: unknown }, object: openObject },
@@ -24,9 +24,9 @@ const anyOf = (set: number): Type => (set === allKinds ? unknown : union(kindsIn
 const references = ['$ref', '$dynamicRef', '$recursiveRef'] as const;
 
 /**
- * Reads schemas as types. The type allows every value that the schema accepts: what TypeScript cannot express, such as
- * `minimum`, `not` or a single `if`, is left out. A keyword concerns one kind of values (`properties` only objects), so a
- * schema without `type` accepts all other kinds too, as on the server.
+ * Converts schemas to types. A type accepts every value that its schema accepts; rules that TypeScript cannot express,
+ * such as `minimum`, `not` or a lone `if`, are ignored. Each keyword only constrains one kind of value (`properties`
+ * only objects), so a schema without `type` also accepts all other kinds, as it does on the server.
  */
 export class TypeReader {
   readonly #named = new Map<unknown, Map<number, TypeName>>();
@@ -34,7 +34,7 @@ export class TypeReader {
 
   constructor(private readonly documents: StoredDocuments) {}
 
-  /** A named type for the schema: the same one for all references to it. */
+  /** Returns a named type for the schema, shared by all references to it. */
   declare(place: Place, allowed = allKinds): Type {
     const { schema, name: wanted } = place;
     if (!isObject(schema)) return this.read(place, allowed);
@@ -49,7 +49,7 @@ export class TypeReader {
     return { is: 'named', name };
   }
 
-  /** The values of these kinds that the schema accepts. */
+  /** Returns the type of the values that the schema accepts, restricted to the allowed kinds. */
   read(place: Place, allowed = allKinds): Type {
     const { schema, draft } = place;
     if (schema === false) return never;
@@ -63,10 +63,10 @@ export class TypeReader {
     const conditions = [...(reference ? [reference] : []), ...this.#readApplied(schema, draft, set)];
     if (conditions.every(isUnknown)) return this.#own(schema, set, draft);
     const [kind, ...others] = kindsIn(set);
-    // A single condition needs no splitting by kind.
+    // A single condition does not need to be split by kind.
     if (conditions.length === 1 && conditions[0] && !speaksOfAny(schema)) return conditions[0];
-    // Reads each kind of value by itself: an intersection of unions would also contain combinations that no value has, such
-    // as `A & string`.
+    // Convert each kind separately. An intersection of unions would include impossible combinations such as `A &
+    // string`.
     if (!kind || others.length > 0) return union(kindsIn(set).map((one) => this.read(place, kinds[one])));
     const saying = [this.#own(schema, set, draft), ...conditions].filter((type) => type !== anyOfKind[kind]);
     return saying.length === 0 ? anyOfKind[kind] : intersection(saying);
@@ -79,7 +79,7 @@ export class TypeReader {
     return target ? this.declare(target, set) : anyOf(set);
   }
 
-  /** The types from `$ref`, `allOf` and the like, which apply to the same value. */
+  /** Returns the types of `allOf`, `anyOf`, `oneOf` and `if`, which apply to the same value. */
   #readApplied(schema: JsonObject, draft: string, set: number): readonly Type[] {
     const read = (part: unknown): Type => this.read({ schema: part, draft, name: '' }, set);
     const listIn = (keyword: string): readonly unknown[] => {
@@ -92,7 +92,7 @@ export class TypeReader {
     return [...listIn('allOf').map(read), ...alternatives.map((list) => union(list.map(read)))];
   }
 
-  /** The type from the schema's own keywords for objects and arrays. */
+  /** Returns the type from the schema's own object and array keywords. */
   #own(schema: JsonObject, set: number, draft: string): Type {
     if (!speaksOfAny(schema)) return anyOf(set);
     return union(
@@ -140,7 +140,7 @@ export class TypeReader {
     };
   }
 
-  /** The kinds of values that the schema may accept; for a recursive schema possibly more. */
+  /** Returns the kinds of values that the schema may accept. May overestimate for a recursive schema. */
   #kindsOf(place: Place): number {
     const { schema } = place;
     if (schema === false) return 0;
@@ -191,8 +191,8 @@ function branchesOf(schema: JsonObject, draft: string): readonly unknown[] {
 const inPlace = ['allOf', 'anyOf', 'oneOf', 'if', 'dependentSchemas', 'dependencies', ...references];
 
 /**
- * The schema for members or items that no other keyword names. `unevaluated...` also depends on the schemas beside it, so
- * it is ignored when there are any.
+ * Returns the schema for properties or items that no other keyword covers. `unevaluated*` depends on sibling
+ * applicators, so it is ignored if there are any.
  */
 function othersOf(schema: JsonObject, draft: string, keyword: string, unevaluated: string): unknown {
   const others = memberOf(schema, keyword);
@@ -223,12 +223,13 @@ function kindOf(value: unknown): Kind {
   return typeof value as 'boolean' | 'number' | 'string' | 'object';
 }
 
-/** The literal type of one value is its JSON, except for numbers that JavaScript cannot hold. */
+/** A literal's type is its JSON, except for numbers that JavaScript cannot represent. */
 const typeOfLiteral = (value: unknown): Type => {
   const written = quote(value);
   return written === 'null' && value !== null ? text('number') : text(written);
 };
 
+/** Part of the generated file: rewording it would make `cg types --check` fail for existing files. */
 const forgotten = 'The schema also takes what is no object, because it has no "type": "object".';
 
 function commentOf(schema: JsonObject, hasForgottenType = false): Comment {

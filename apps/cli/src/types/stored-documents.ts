@@ -1,6 +1,6 @@
 import { unescapeToken } from '@config-guardian/values';
 
-/** As the API shows it. */
+/** A schema as returned by the API. */
 export interface StoredSchema {
   readonly id: string;
   readonly name: string;
@@ -11,7 +11,7 @@ export interface StoredSchema {
 
 type JsonObject = Readonly<Record<string, unknown>>;
 
-/** A schema with its own base URI: a stored one, or a part with `$id`. */
+/** A schema with its own base URI: a stored schema, or a subschema with `$id`. */
 interface Resource {
   readonly uri: string;
   readonly draft: string;
@@ -19,25 +19,25 @@ interface Resource {
   readonly anchors: Map<string, unknown>;
 }
 
-/** A schema with what is needed to read it: its draft and its base URI. */
+/** A schema with the context needed to interpret it. */
 export interface Place {
   readonly schema: unknown;
   readonly draft: string;
-  /** A name for the type: that of the stored schema, or the last part of the path to it. */
+  /** The suggested type name: the stored schema's name, or the last segment of the reference. */
   readonly name: string;
 }
 
 const one = ['additionalItems', 'additionalProperties', 'contains', 'else', 'if', 'items', 'not', 'propertyNames'];
 const more = ['then', 'unevaluatedItems', 'unevaluatedProperties', 'allOf', 'anyOf', 'oneOf', 'prefixItems'];
 const byName = ['$defs', 'definitions', 'dependencies', 'dependentSchemas', 'patternProperties', 'properties'];
-/** Keywords that hold schemas. Under any other, `$id` and `$ref` are plain data. */
+/** Keywords that contain subschemas. Under any other keyword, `$id` and `$ref` are plain data. */
 const holdingSchemas: ReadonlySet<string> = new Set([...one, ...more]);
 const holdingNamedSchemas: ReadonlySet<string> = new Set(byName);
 
 export const isObject = (value: unknown): value is JsonObject =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** Only own members: a schema may have one named like a member of every object, such as `constructor`. */
+/** Ignores inherited properties, because a schema may use a name such as `constructor`. */
 export const memberOf = (object: JsonObject, name: string): unknown =>
   Object.hasOwn(object, name) ? object[name] : undefined;
 
@@ -49,10 +49,10 @@ const draftBySchema: readonly (readonly [RegExp, string])[] = [
   [/2020-12\/schema#?$/, '2020-12'],
 ];
 
-/** Up to draft-07, keywords beside `$ref` are ignored. */
+/** Up to draft-07, keywords next to `$ref` are ignored. */
 export const refStandsAlone = (draft: string): boolean => draft.startsWith('draft-');
 
-/** Resolves references between the schemas of a project. Reads nothing else. */
+/** Resolves references between a project's schemas. Never reads files or the network. */
 export class StoredDocuments {
   readonly #resources = new Map<string, Resource>();
   readonly #resourceOf = new Map<object, Resource>();
@@ -75,7 +75,7 @@ export class StoredDocuments {
     return this.#places.get(schemaId);
   }
 
-  /** The schema that a keyword of `from` refers to; undefined when that depends on the validated value. */
+  /** Resolves a reference keyword of `from`. Returns undefined if the target depends on the value being validated. */
   target(from: JsonObject, keyword: '$ref' | '$dynamicRef' | '$recursiveRef', draft: string): Place | undefined {
     const reference = memberOf(from, keyword);
     const resource = this.#resourceOf.get(from);
@@ -86,7 +86,7 @@ export class StoredDocuments {
     return { schema: found, draft: itsDraft, name: this.#nameOf(found, reference) };
   }
 
-  /** Whether the target depends on the path of validation, because there are several candidates. */
+  /** Whether the target depends on the dynamic scope, because there are several candidates. */
   #isDynamic(target: unknown, keyword: string, reference: string): boolean {
     if (keyword === '$recursiveRef')
       return isObject(target) && target['$recursiveAnchor'] === true && this.#candidates('$recursiveAnchor').length > 1;
@@ -125,7 +125,7 @@ export class StoredDocuments {
       } else if (Array.isArray(at)) at = at[Number(name)] as unknown;
       else return undefined;
     }
-    // A reference may point to a place where no keyword expects a schema.
+    // A reference may point to a location that no keyword marks as a schema.
     if (isObject(at) && !this.#resourceOf.has(at)) this.#read(at, within);
     return at;
   }

@@ -1,6 +1,6 @@
-/** A TypeScript type before it is written. */
+/** A TypeScript type, before it is rendered. */
 export type Type =
-  /** A keyword, a literal, or text in brackets. */
+  /** A keyword, a literal, or bracketed source text. */
   | { readonly is: 'text'; readonly text: string }
   | { readonly is: 'named'; readonly name: TypeName }
   | { readonly is: 'list'; readonly items: Type }
@@ -8,7 +8,7 @@ export type Type =
   | { readonly is: 'object'; readonly members: readonly Member[]; readonly others: Type | null }
   | { readonly is: 'union' | 'intersection'; readonly types: readonly Type[] };
 
-/** A type with its own declaration, for recursive schemas and because people know the schema by its name. */
+/** A type with its own declaration. Needed for recursive schemas, and lets users recognize a schema by its name. */
 export interface TypeName {
   readonly wanted: string;
   readonly comment: Comment;
@@ -30,7 +30,9 @@ export interface Member {
   readonly comment: Comment;
 }
 
-/** A literal that is valid in JSON and TypeScript. TypeScript does not allow two line separators that JSON does. */
+/**
+ * Renders a literal that is valid in both JSON and TypeScript. Escapes the two line separators that only JSON allows.
+ */
 export const quote = (value: unknown): string =>
   JSON.stringify(value).replaceAll(/[\u2028\u2029]/g, (sign) => `\\u${sign.charCodeAt(0).toString(16)}`);
 
@@ -40,7 +42,7 @@ export const [unknown, never] = [text('unknown'), text('never')];
 const isText = (type: Type, word: string): boolean => type.is === 'text' && type.text === word;
 export const isUnknown = (type: Type): boolean => isText(type, 'unknown');
 
-/** Equal for types that are written the same. */
+/** A deduplication key: equal for types that render identically. */
 const keyOf = (type: Type): string => (type.is === 'text' ? type.text : '');
 
 export function union(types: readonly Type[]): Type {
@@ -55,7 +57,7 @@ export function intersection(types: readonly Type[]): Type {
   return join('intersection', flat, 'unknown');
 }
 
-/** `neutral` has no effect in the combination, and is the result of an empty one. */
+/** `neutral` is the identity element: it is dropped from the combination, and is the result of an empty one. */
 function join(is: 'union' | 'intersection', types: readonly Type[], neutral: string): Type {
   const seen = new Set<string>([neutral]);
   const different = types.filter((type) => {

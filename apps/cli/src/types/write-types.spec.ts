@@ -13,7 +13,7 @@ const stored = (name: string, content: unknown, more: Partial<StoredSchema> = {}
   ...more,
 });
 
-/** What the file says of one config with this schema, without the lines that are always there. */
+/** Returns the generated type for one config with this schema, without the boilerplate. */
 async function typeOf(content: unknown, others: readonly StoredSchema[] = [], draft = '2020-12'): Promise<string> {
   const text = await writeTypes(
     [{ key: 'app', schemaId: 'id of app' }],
@@ -31,8 +31,8 @@ const anObject = (properties: object, more: object = {}) => ({
 });
 const [a, b] = [{ type: 'string' }, { type: 'integer' }];
 
-describe('the types of configs', () => {
-  it('are one member for each config, sorted, with one type for a schema that several have', async () => {
+describe('writeTypes', () => {
+  it('emits one sorted property per config, and one type per shared schema', async () => {
     const schemas = [
       stored('web service', anObject({ port: { type: 'integer', description: 'Where it listens' } })),
       stored('list', { type: 'array', items: { enum: ['one', 'two'] } }),
@@ -68,7 +68,7 @@ export type List = ("one" | "two")[];
     expect(await writeTypes(configs.toReversed(), schemas.toReversed())).toBe(text);
   });
 
-  it('type what the client gives', async () => {
+  it('types the values that the SDK returns', async () => {
     const service = anObject({ port: b, tls: anObject({ cert: a }) }, { required: ['port'] });
     const types = await writeTypes([{ key: 'checkout', schemaId: 'id of service' }], [stored('service', service)]);
     const client = JSON.stringify(join(process.cwd(), 'libs', 'client', 'src', 'index'));
@@ -91,8 +91,8 @@ export type List = ("one" | "two")[];
   });
 });
 
-describe('a schema', () => {
-  it('with prefixItems is a tuple, of which the end may be missing', async () => {
+describe('schema conversion', () => {
+  it('turns prefixItems into a tuple with optional trailing items', async () => {
     expect(await typeOf({ type: 'array', prefixItems: [a, b], minItems: 1 })).toContain(
       '[string, number?, ...unknown[]]',
     );
@@ -102,13 +102,13 @@ describe('a schema', () => {
     );
   });
 
-  it('with keywords beside $ref has both, up to draft-07 only the reference', async () => {
+  it('combines $ref with its sibling keywords, and ignores them up to draft-07', async () => {
     const schema = { $ref: '#/definitions/base', properties: { more: b }, definitions: { base: anObject({ one: a }) } };
     expect(await typeOf(schema)).toMatch(/^App\n\nexport type App = \{\n {2}more\?: number;[^]*\} & Base;/);
     expect(await typeOf(schema, [], 'draft-07')).toMatch(/^Base\n\nexport interface Base \{\n {2}one\?: string;\n\}$/);
   });
 
-  it('may be referred to by $id, $anchor and pointer, also in another stored schema', async () => {
+  it('resolves references by $id, $anchor and pointer, including to other stored schemas', async () => {
     const schemaUri = 'https://schemas.example.com/base';
     const content = { $id: schemaUri, $defs: { port: anObject({ n: b }, { $anchor: 'port' }) }, type: 'boolean' };
     const base = stored('base', content, { schemaUri });
@@ -119,20 +119,20 @@ describe('a schema', () => {
     expect(text.match(/interface Port/g)).toHaveLength(1);
   });
 
-  it('without a type takes more than objects', async () => {
+  it('accepts non-objects if the schema has no type', async () => {
     expect(await typeOf({})).toBe('unknown');
     const text = await typeOf({ required: ['a'] });
     expect(text).toMatch(/\| unknown\[\] \| string \| number \| boolean \| null;$/);
     expect(text).toContain('because it has no "type": "object".');
   });
 
-  it('gives its name to a type, a title does not', async () => {
+  it('names a type after the schema, not its title', async () => {
     const text = await typeOf(anObject({ port: { title: 'The Port', type: 'integer' } }, { title: 'Something' }));
     expect(text).toMatch(/^App\n\n\/\*\*\n \* Something\n \*\/\nexport interface App \{/);
     expect(text).toContain('   * The Port\n   */\n  port?: number;');
   });
 
-  it('reads no file and asks no server', async () => {
+  it('never reads a file or makes a request', async () => {
     const directory = mkdtempSync(join(tmpdir(), 'types-'));
     const asked = jest.fn();
     const server = createServer((_request, response) => (asked(), response.end('{"type":"string"}')));
@@ -150,7 +150,7 @@ describe('a schema', () => {
     }
   });
 
-  it('may contain itself, and what consists of nothing but itself says nothing', async () => {
+  it('supports recursive schemas, and turns a purely circular one into unknown', async () => {
     const tree = anObject({ children: { type: 'array', items: { $ref: '#' } } });
     expect(await typeOf(tree)).toContain('children?: App[];');
     expect(await typeOf({ $ref: '#' })).toBe('unknown');
@@ -159,7 +159,7 @@ describe('a schema', () => {
     ).toContain('a?: unknown;');
   });
 
-  it('with several parts is all of them, kind by kind', async () => {
+  it('intersects combined schemas kind by kind', async () => {
     const either = { anyOf: [{ required: ['a'] }, { required: ['b'] }] };
     const text = await typeOf({ type: ['object', 'null'], properties: { a, b }, ...either });
     expect(text).toMatch(/\} & \(\{\n\s+a: unknown;/);
@@ -167,7 +167,7 @@ describe('a schema', () => {
   });
 });
 
-describe('texts of users', () => {
+describe('user-supplied strings', () => {
   const names = ['__proto__', 'constructor', '[k: string]', 'it\'s "quoted"', '\\', '$0$', 'a\nb', '\u2028', ''];
   const content = {
     type: 'object',
@@ -180,7 +180,7 @@ describe('texts of users', () => {
     additionalProperties: false,
   };
 
-  it('stay what they are: names, literals and comments', async () => {
+  it('cannot inject code through names, literals or comments', async () => {
     const types = await writeTypes([{ key: '$2$', schemaId: 'id of "); *//' }], [stored('"); *//', content)]);
     expect(types).toContain(' * Ends here *\\/ export const injected = 1; /* $1$\n * @ts-ignore\n */');
     const uses = names.map((name) => `one = content[${expressionOf(name)}];`);

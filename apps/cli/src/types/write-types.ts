@@ -12,13 +12,14 @@ export interface TypedConfig {
   readonly schemaId: string | null;
 }
 
+/** Rewording this would make `cg types --check` fail for every existing file. */
 const heading = `// Made by \`cg types\` from the schemas of the project. Do not change it: run the command again.
 /* eslint-disable */
 `;
 
 /**
- * Returns the text of `configs.ts` for `connect<Configs>()`, with one member per config. It does not depend on the order of
- * the input.
+ * Generates `configs.ts` for `connect<Configs>()`, with one property per config. The output does not depend on the
+ * input order.
  */
 export async function writeTypes(configs: readonly TypedConfig[], schemas: readonly StoredSchema[]): Promise<string> {
   const documents = new StoredDocuments(schemas);

@@ -9,10 +9,10 @@ export interface User {
   readonly isAdmin: boolean;
 }
 
-/** A user by e-mail address or id. Only system administrators see all users. */
+/** Finds a user by email address or ID. Only system administrators can see all users. */
 export async function findUser(api: Api, given: string): Promise<User> {
   if (isId(given)) return api.get<User>(`/v1/users/${given}`);
   const alike = await api.list<User>('/v1/users', { q: given });
   const found = alike.find(({ email }) => email.toLowerCase() === given.toLowerCase());
-  return found ?? stop('failed', `There is no user ${given}. cg user list shows all.`);
+  return found ?? stop('failed', `User ${given} was not found. Run \`cg user list\` to see all users.`);
 }

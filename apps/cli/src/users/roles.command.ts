@@ -17,28 +17,27 @@ interface Role {
 }
 
 export const roleCommand = (): Command =>
-  aGroup('role', 'list who may do what in a project, and give and take roles', [
-    listCommand(),
-    giveCommand(),
-    takeCommand(),
-  ]);
+  aGroup('role', 'Manage project members and their roles', [listCommand(), giveCommand(), takeCommand()]);
 
 const pathOf = ({ id }: Project): string => `/v1/projects/${id}/roles`;
 
 const listCommand = (): Command =>
-  aCommand('list', 'list the roles in a project').action(
+  aCommand('list', "List a project's members and their roles", ['cg role list -p shop']).action(
     running(async ({ api, out, chosenProject }) => {
       const project = await chosenProject();
       const items = await api.list<Role>(pathOf(project));
-      if (items.length === 0) out.tell(`Only system administrators may use ${project.name}.`);
+      if (items.length === 0) out.tell(`${project.name} has no members. Only system administrators can access it.`);
       out.list(items, { EMAIL: ({ email }) => email, ROLE: ({ role }) => role });
     }),
   );
 
 const giveCommand = (): Command =>
-  aCommand('give', 'give somebody a role in a project, or another one')
-    .argument('<email>')
-    .addArgument(new Argument('<role>').choices(roleNames))
+  aCommand('give', 'Grant a user a role in a project, or change their role', [
+    'cg role give ada@example.com editor -p shop',
+    'cg role give ada@example.com viewer -p shop/production',
+  ])
+    .argument('<email>', "User's email address")
+    .addArgument(new Argument('<role>', 'Role to grant').choices(roleNames))
     .action(
       running(async ({ api, out, chosenProject }: Context, email: string, role: string) => {
         const project = await chosenProject();
@@ -47,18 +46,19 @@ const giveCommand = (): Command =>
           ? await api.change<Role>('PATCH', `${pathOf(project)}/${held.userId}`, { role })
           : await api.change<Role>('POST', pathOf(project), { email, role });
         out.object(given, '');
-        out.tell(`${email} is ${role} of ${project.name}${held ? `, and was ${held.role}` : ''}.`);
+        out.tell(`${email} is now ${role} of ${project.name}${held ? ` (was ${held.role})` : ''}.`);
       }),
     );
 
 const takeCommand = (): Command =>
-  aCommand('take', 'take the role from somebody')
-    .argument('<email>')
+  aCommand('take', 'Remove a user from a project', ['cg role take ada@example.com -p shop'])
+    .argument('<email>', "User's email address")
     .action(
       running(async ({ api, out, chosenProject }, email: string) => {
         const project = await chosenProject();
         const held = await findRole(api, project, email);
-        if (!held) return stop('failed', `${email} has no role in ${project.name}. cg role list shows who has one.`);
+        if (!held)
+          return stop('failed', `${email} has no role in ${project.name}. Run \`cg role list\` to see its members.`);
         const along = await rolesInEnvironments(api, project, email);
         await api.change('DELETE', `${pathOf(project)}/${held.userId}`);
         const roles = along.flatMap(({ name, role }) =>
@@ -72,14 +72,17 @@ const takeCommand = (): Command =>
         out.tell(
           `${email} is no longer ${lost.map(({ place, role }) => `${role} of ${place}`).join(', ')}.` +
             (unseen.length > 0
-              ? ` Any role in ${unseen.join(', ')} went too, which only administrators there see.`
+              ? ` Any roles in ${unseen.join(', ')} were removed too, but only administrators there can see them.`
               : '') +
-            ` To undo it: ${undo}`,
+            ` To undo this, run: ${undo}`,
         );
       }),
     );
 
-/** The roles that end with that in the project. The role is undefined where the caller may not see it. */
+/**
+ * Lists the environment roles that are removed together with the project role. `role` is undefined where the caller
+ * cannot see it.
+ */
 async function rolesInEnvironments(
   api: Api,
   project: Project,
@@ -111,7 +114,7 @@ async function findRole(api: Api, project: Project, email: string): Promise<Role
     return await heldBy(api, project, email);
   } catch (error) {
     if (error instanceof Refusal && error.status === 403)
-      stop('failed', `Only administrators of ${project.name} give and take roles.`);
+      stop('failed', `Only administrators of ${project.name} can manage its roles.`);
     throw error;
   }
 }

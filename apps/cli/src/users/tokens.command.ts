@@ -25,13 +25,13 @@ interface Options {
 }
 
 export const tokenCommand = (): Command =>
-  aGroup('token', 'list, create and revoke tokens for programs, which act for you', [
+  aGroup('token', 'Manage API tokens, which let automation act on your behalf', [
     listCommand(),
     createCommand(),
     revokeCommand(),
   ]);
 
-const ofUser = (): Option => new Option('--user <email>', 'of somebody else; for system administrators');
+const ofUser = (): Option => new Option('--user <email>', "Act on another user's tokens (system administrators only)");
 
 const pathOf = async (api: Parameters<typeof findUser>[0], user: string | undefined): Promise<string> => {
   const { id } = user === undefined ? await api.get<{ readonly id: string }>('/v1/auth/me') : await findUser(api, user);
@@ -39,12 +39,12 @@ const pathOf = async (api: Parameters<typeof findUser>[0], user: string | undefi
 };
 
 const listCommand = (): Command =>
-  aCommand('list', 'list your tokens')
+  aCommand('list', 'List your API tokens', ['cg token list', 'cg token list --user ada@example.com'])
     .addOption(ofUser())
     .action(
       running(async ({ api, out }, { user }: Options) => {
         const items = await api.list<Token>(await pathOf(api, user));
-        if (items.length === 0) out.tell('There are none.');
+        if (items.length === 0) out.tell('No API tokens found.');
         out.list(items, {
           NAME: ({ name }) => name,
           ROLE: ({ role }) => role,
@@ -56,11 +56,13 @@ const listCommand = (): Command =>
     );
 
 const createCommand = (): Command =>
-  aCommand('create', 'create a token for one project; prints it, and it is shown only now')
-    .argument('<name>', 'what uses it; the audit trail shows this')
-    .option('--days <n>', 'how long it lasts, up to 365', wholeNumber, 90)
-    .addOption(new Option('--role <role>', 'what it may do at most').choices(roleNames))
-    .option('--everywhere', 'for all projects in which you have a role')
+  aCommand('create', 'Create an API token for a project and print it. It is shown only once', [
+    'cg token create ci -p shop --role editor --days 30',
+  ])
+    .argument('<name>', 'Name of the token, shown in the audit log')
+    .option('--days <n>', 'Days until the token expires, up to 365', wholeNumber, 90)
+    .addOption(new Option('--role <role>', 'Limit the token to this role').choices(roleNames))
+    .option('--everywhere', 'Make the token valid for all projects in which you have a role')
     .action(
       running(async ({ api, out, chosenProject }, name: string, { days, role, everywhere }: Options) => {
         const project = everywhere ? undefined : await chosenProject();
@@ -72,36 +74,39 @@ const createCommand = (): Command =>
         );
         await showOnce(out, created, {
           secret: created.token,
-          name: `the token ${name}`,
-          otherwise: `End it, and create another one: cg token revoke ${created.id} --yes`,
+          name: `the API token ${name}`,
+          otherwise: `Revoke it and create another one: cg token revoke ${created.id} --yes`,
         });
-        out.tell(`Created a token for ${project?.name ?? 'all your projects'}. It ends at ${created.expiresAt}.`);
+        out.tell(
+          `Created an API token for ${project?.name ?? 'all your projects'}. It expires at ${created.expiresAt}.`,
+        );
       }),
     );
 
 const revokeCommand = (): Command =>
-  aCommand('revoke', 'end a token at once, and for good')
-    .argument('<token>', 'its name or id')
-    .option('--yes', 'do it')
+  aCommand('revoke', 'Revoke an API token permanently', ['cg token revoke ci --yes'])
+    .argument('<token>', 'Token name or ID')
+    .option('--yes', 'Confirm the revocation')
     .addOption(ofUser())
     .action(
       running(async ({ api, out }, given: string, { user, yes }: Options) => {
         const path = await pathOf(api, user);
         const found = (await api.list<Token>(path)).filter(({ id, name }) => id === given || name === given);
         const [only, other] = found;
-        if (!only) return stop('failed', `There is no token "${given}". cg token list shows them.`);
-        if (other) stop('failed', `Several are called ${given}. Name one by its id: cg token list`);
+        if (!only)
+          return stop('failed', `API token "${given}" was not found. Run \`cg token list\` to see the tokens.`);
+        if (other) stop('failed', `Several API tokens are named ${given}. Specify one by ID: cg token list`);
         if (!yes) {
           const { name, lastUsedOn } = only;
-          const use = lastUsedOn === null ? 'Nothing has used it yet.' : `It was last used on ${lastUsedOn}.`;
+          const use = lastUsedOn === null ? 'It has never been used.' : `It was last used on ${lastUsedOn}.`;
           const lines = [
-            `This would end the token ${name}.`,
+            `This would revoke API token ${name}.`,
             use,
-            'It cannot come back: what uses it needs a new one.',
+            'This cannot be undone. Anything that uses it will need a new token.',
           ];
-          stop('failed', hangingIndent([...lines, 'To do it, add --yes.']));
+          stop('failed', hangingIndent([...lines, 'Add --yes to confirm.']));
         }
         await api.change('DELETE', `${path}/${only.id}`);
-        out.tell(`The token ${only.name} has ended.`);
+        out.tell(`Revoked API token ${only.name}.`);
       }),
     );

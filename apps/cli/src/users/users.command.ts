@@ -16,7 +16,7 @@ interface Options {
 }
 
 export const userCommand = (): Command =>
-  aGroup('user', 'list, create and delete users, bring them back, and set passwords', [
+  aGroup('user', 'Manage user accounts', [
     listCommand(),
     createCommand(),
     passwordCommand(),
@@ -27,8 +27,8 @@ export const userCommand = (): Command =>
 const deletedUsers: DeletedKind<User & Deleted> = { noun: 'user', path: '/v1/users', nameOf: ({ email }) => email };
 
 const listCommand = (): Command =>
-  aCommand('list', 'list all users')
-    .option('--deleted', 'those whom you can bring back')
+  aCommand('list', 'List all users', ['cg user list', 'cg user list --deleted'])
+    .option('--deleted', 'List deleted users who can be restored')
     .action(
       running(async ({ api, out }, { deleted }: { readonly deleted?: true }) => {
         if (deleted) return listDeleted(api, out, deletedUsers);
@@ -41,64 +41,69 @@ const listCommand = (): Command =>
     );
 
 const createCommand = (): Command =>
-  aCommand('create', 'create a user')
-    .argument('<email>')
-    .option('--name <name>', 'shown beside the address')
-    .option('--admin', 'a system administrator, who may do everything')
-    .option('--password-stdin', 'read the password from a pipe; asked for when left out')
+  aCommand('create', 'Create a user', [
+    'cg user create ada@example.com --name "Ada Lovelace"',
+    'cg user create ops@example.com --admin --password-stdin < password.txt',
+  ])
+    .argument('<email>', "User's email address")
+    .option('--name <name>', 'Display name')
+    .option('--admin', 'Make the user a system administrator, with full access')
+    .option('--password-stdin', 'Read the password from standard input instead of prompting')
     .action(
       running(async ({ api, out }, email: string, { name, admin, passwordStdin }: Options) => {
         const password = await newPassword(passwordStdin);
         const created = await api.change<User>('POST', '/v1/users', { email, password, name, isAdmin: admin });
         out.object(created, '');
         out.tell(
-          `Created ${email}${admin ? ', a system administrator' : `. To let them in: cg role give ${shellWord(email)} viewer`}.`,
+          `Created ${email}${admin ? ' as a system administrator.' : `. To grant them access to a project, run: cg role give ${shellWord(email)} viewer`}`,
         );
       }),
     );
 
 const passwordCommand = (): Command =>
-  aCommand('password', 'give another user a new password, which ends all their logins')
-    .argument('<email>')
-    .option('--password-stdin', 'read the password from a pipe; asked for when left out')
+  aCommand('password', "Reset another user's password and revoke their sessions", ['cg user password ada@example.com'])
+    .argument('<email>', "User's email address")
+    .option('--password-stdin', 'Read the password from standard input instead of prompting')
     .addHelpText('after', '\nA suspended SSO user is also unlinked from SSO, and their API tokens are deleted.')
     .action(
       running(async ({ api, out }, email: string, { passwordStdin }: Options) => {
         const { id } = await findUser(api, email);
         await api.change('PATCH', `/v1/users/${id}`, { password: await newPassword(passwordStdin) });
         out.tell(
-          `${email} has a new password, and has to log in again. Programs with this login go on until its access token expires.`,
+          `Reset the password of ${email}, who must log in again. Existing access tokens stay valid until they expire.`,
         );
       }),
     );
 
 const deleteCommand = (): Command =>
-  aCommand('delete', 'delete a user with their roles and tokens')
-    .argument('<email>')
-    .option('--yes', 'do it')
+  aCommand('delete', 'Delete a user, including their roles and API tokens', ['cg user delete ada@example.com --yes'])
+    .argument('<email>', "User's email address")
+    .option('--yes', 'Confirm the deletion')
     .action(
       running(async ({ api, out, target }, email: string, { yes }: { readonly yes?: true }) => {
         const { id } = await findUser(api, email);
         const tokens = yes ? [] : await api.list<{ readonly name: string }>(`/v1/users/${id}/tokens`);
         const names = tokens.map(({ name }) => name).join(', ');
-        const what = `the user ${email}${names && `, and end the tokens of their programs for good: ${names}`}`;
+        const what = `user ${email}${names && ` and permanently revoke their API tokens: ${names}`}`;
         const preview = await requireYes(api, { path: `/v1/users/${id}`, what, kind: 'other', yes });
         await api.change('DELETE', `/v1/users/${id}`);
-        out.tell(`Deleted the user ${email}.${describeReturn(preview, `user restore ${id}${target}`)}`);
+        out.tell(`Deleted user ${email}.${describeReturn(preview, `user restore ${id}${target}`)}`);
       }),
     );
 
 const restoreCommand = (): Command =>
-  aCommand('restore', 'bring a deleted user back with password and roles, within 24 hours')
-    .argument('<user>', 'their e-mail address or id; cg user list --deleted shows them')
-    .option('--email <email>', 'another address for them, if somebody has taken the old one')
-    .addHelpText('after', '\nLogins and tokens of before have ended for good.')
+  aCommand('restore', 'Restore a user who was deleted in the last 24 hours, with their password and roles', [
+    'cg user restore ada@example.com',
+  ])
+    .argument('<user>', 'Email address or ID, as shown by cg user list --deleted')
+    .option('--email <email>', 'New email address, if the old one is now in use')
+    .addHelpText('after', "\nThe user's sessions and API tokens are not restored.")
     .action(
       running(async ({ api, out }, given: string, { email }: { readonly email?: string }) => {
         const { id } = await findDeleted(api, given, deletedUsers);
         const restored = await restoreAs<User>(api, `/v1/users/${id}`, 'email', email);
         out.object(restored, '');
-        out.tell(`${restored.email} can log in again. Their programs need new tokens.`);
+        out.tell(`Restored ${restored.email}. They can log in again, but need new API tokens.`);
       }),
     );
 
@@ -106,6 +111,6 @@ async function newPassword(isPiped: true | undefined): Promise<string> {
   const option = '--password-stdin';
   if (isPiped) return readLine();
   const password = await ask('New password', { option, isSecret: true });
-  const again = await ask('Once more', { option, isSecret: true });
-  return again === password ? password : stop('failed', 'These are two different passwords. Nothing was changed.');
+  const again = await ask('Confirm password', { option, isSecret: true });
+  return again === password ? password : stop('failed', 'The passwords do not match. Nothing was changed.');
 }

@@ -21,7 +21,7 @@ interface Webhook {
 }
 
 export const webhookCommand = (): Command =>
-  aGroup('webhook', 'list, create and delete the webhooks of a project, bring them back, and replace their secrets', [
+  aGroup('webhook', "Manage a project's webhooks", [
     listCommand(),
     createCommand(),
     secretCommand(),
@@ -30,8 +30,8 @@ export const webhookCommand = (): Command =>
   ]);
 
 const listCommand = (): Command =>
-  aCommand('list', 'list the webhooks of a project')
-    .option('--deleted', 'those that you can bring back')
+  aCommand('list', "List a project's webhooks", ['cg webhook list -p shop'])
+    .option('--deleted', 'List deleted webhooks that can be restored')
     .action(
       running(async ({ api, out, chosenProject }, { deleted }: { readonly deleted?: true }) => {
         const project = await chosenProject();
@@ -43,7 +43,7 @@ const listCommand = (): Command =>
           URL: webhookLabel,
           EVENTS: ({ events }) => events.join(' '),
           STATE: ({ enabled, failingSince }) =>
-            enabled ? (failingSince ? `fails since ${failingSince}` : 'on') : 'off',
+            enabled ? (failingSince ? `failing since ${failingSince}` : 'on') : 'off',
           ID: ({ id }) => id,
         });
       }),
@@ -57,12 +57,18 @@ interface NewWebhook {
 }
 
 const createCommand = (): Command =>
-  aCommand('create', 'have changes sent to an address; prints the secret that signs them, which is shown only now')
-    .argument('<url>')
-    .option('--events <names...>', 'only these events')
-    .addOption(new Option('--format <format>', 'slack: texts for people, for a chat').choices(['standard', 'slack']))
-    .option('--environments', 'also what happens in the environments of the project')
-    .option('--description <text>', 'what it is for')
+  aCommand('create', 'Create a webhook and print its signing secret, which is shown only once', [
+    'cg webhook create https://ci.example.com/hooks/configs',
+    '# Post changes in all environments to a chat channel',
+    'cg webhook create "$SLACK_WEBHOOK_URL" --format slack --environments',
+  ])
+    .argument('<url>', 'URL of the receiver')
+    .option('--events <names...>', 'Send only these events')
+    .addOption(
+      new Option('--format <format>', 'Payload format. Use slack for chat messages').choices(['standard', 'slack']),
+    )
+    .option('--environments', "Also send events from the project's environments")
+    .option('--description <text>', 'Description of the webhook')
     .action(
       running(
         async (
@@ -80,9 +86,11 @@ const createCommand = (): Command =>
     );
 
 const secretCommand = (): Command =>
-  aCommand('new-secret', 'replace the secret that signs the calls; prints the new one')
-    .argument('<webhook>', 'its address or id')
-    .addHelpText('after', '\nFor 24 hours the calls are signed with both.')
+  aCommand('new-secret', "Rotate a webhook's signing secret and print the new one", [
+    'cg webhook new-secret https://ci.example.com/hooks/configs',
+  ])
+    .argument('<webhook>', 'Webhook URL or ID')
+    .addHelpText('after', '\nFor the next 24 hours, deliveries are signed with both secrets.')
     .action(
       running(async ({ api, out, chosenProject, target }, given: string) => {
         const project = await chosenProject();
@@ -92,15 +100,15 @@ const secretCommand = (): Command =>
         await showSecret(out, made, target);
         const until = made.previousSecretUntil;
         out.tell(
-          `Calls to ${webhookLabel(made)} are signed with it${until === null ? '' : `, and until ${until} with the old one too`}.`,
+          `Deliveries to ${webhookLabel(made)} are now signed with the new secret${until === null ? '' : `, and also with the old one until ${until}`}.`,
         );
       }),
     );
 
 const deleteCommand = (): Command =>
-  aCommand('delete', 'delete a webhook')
-    .argument('<webhook>', 'its address or id')
-    .option('--yes', 'do it')
+  aCommand('delete', 'Delete a webhook', ['cg webhook delete https://ci.example.com/hooks/configs --yes'])
+    .argument('<webhook>', 'Webhook URL or ID')
+    .option('--yes', 'Confirm the deletion')
     .action(
       running(async ({ api, out, chosenProject, target }, given: string, { yes }: { readonly yes?: true }) => {
         const project = await chosenProject();
@@ -109,21 +117,23 @@ const deleteCommand = (): Command =>
         const path = `${pathOf(project)}/${id}`;
         const preview = await requireYes(api, {
           path,
-          what: `the webhook ${url} of ${project.name}`,
+          what: `webhook ${url} from ${project.name}`,
           kind: 'other',
           yes,
         });
         await api.change('DELETE', path);
         out.tell(
-          `Deleted the webhook ${url} of ${project.name}.${describeReturn(preview, `webhook restore ${id}${target}`)}`,
+          `Deleted webhook ${url} from ${project.name}.${describeReturn(preview, `webhook restore ${id}${target}`)}`,
         );
       }),
     );
 
 const restoreCommand = (): Command =>
-  aCommand('restore', 'bring a deleted webhook back with its secret, within 24 hours')
-    .argument('<webhook>', 'its address or id; cg webhook list --deleted shows them')
-    .addHelpText('after', '\nIt is told of what happens from then on, not of what happened before.')
+  aCommand('restore', 'Restore a webhook that was deleted in the last 24 hours, with its signing secret', [
+    'cg webhook restore https://ci.example.com/hooks/configs',
+  ])
+    .argument('<webhook>', 'URL or ID, as shown by cg webhook list --deleted')
+    .addHelpText('after', '\nEvents that occurred while the webhook was deleted are not delivered.')
     .action(
       running(async ({ api, out, chosenProject }, given: string) => {
         const project = await chosenProject();
@@ -146,19 +156,20 @@ async function findWebhook(api: Api, project: Project, given: string): Promise<W
   const [only, other] = (await api.list<Webhook>(pathOf(project))).filter(
     ({ id, url }) => id === given || url === given,
   );
-  if (!only) return stop('failed', `${project.name} has no webhook ${given}. cg webhook list shows them.`);
-  if (other) stop('failed', `Several have the address ${given}. Name one by its id: cg webhook list`);
+  if (!only)
+    return stop('failed', `${project.name} has no webhook ${given}. Run \`cg webhook list\` to see its webhooks.`);
+  if (other) stop('failed', `Several webhooks have the URL ${given}. Specify one by ID: cg webhook list`);
   return only;
 }
 
 interface WithSecret extends Webhook {
-  /** Missing in the answer to a repeated request. */
+  /** Absent in the response to a retried request. */
   readonly secret?: string;
 }
 
 const showSecret = (out: Output, made: WithSecret, target: string): Promise<void> =>
   showOnce(out, made, {
     secret: made.secret,
-    name: `the secret of the webhook ${webhookLabel(made)}`,
-    otherwise: `This makes another one: cg webhook new-secret ${made.id}${target}`,
+    name: `the signing secret of webhook ${webhookLabel(made)}`,
+    otherwise: `To generate another one, run: cg webhook new-secret ${made.id}${target}`,
   });

@@ -5,17 +5,17 @@ import { linkTarget } from '../../files/link-target';
 import { makeFolder } from '../../files/make-folder';
 import { reasonOf } from '../../files/system-error';
 
-/** Longer than any write takes. */
+/** A temporary file older than this is abandoned: no write takes that long. */
 const leftOverMs = 60_000;
 
 export const randomName = (): string => randomBytes(6).toString('hex');
 
 /**
- * Replaces the file in one step, and resolves when it is on disk: readers get the old text or the new one, also after a
- * power loss. Rejects with a reason for people.
+ * Replaces a file atomically and resolves once it is on disk. Readers see either the old or the new content, even after
+ * a power loss. Rejects with a user-facing message.
  */
 export async function replaceDurably(path: string, text: string, mode: number): Promise<void> {
-  // A link stays, and the file behind it is replaced.
+  // Keep a symlink and replace its target.
   const target = linkTarget(path);
   makeFolder(dirname(target));
   const own = join(dirname(target), `${temporaryStart(target)}${randomName()}.new`);
@@ -34,7 +34,7 @@ export interface Owner {
   readonly gid: number;
 }
 
-/** Makes a new file, and resolves when it is on disk. */
+/** Creates a file and resolves once it is on disk. */
 export async function writeDurably(path: string, text: string, mode: number, owner: Owner | undefined): Promise<void> {
   const file = await open(path, 'wx', mode);
   try {
@@ -48,14 +48,16 @@ export async function writeDurably(path: string, text: string, mode: number, own
   }
 }
 
-/** For root, who writes files for others: they belong to whoever had the file, or has the folder. */
+/**
+ * When running as root, returns the owner of the existing file, or else of its directory, for the new file to inherit.
+ */
 export async function ownerFor(path: string): Promise<Owner | undefined> {
   if (process.geteuid?.() !== 0) return undefined;
   const { uid, gid } = await stat(path).catch(() => stat(dirname(path)));
   return { uid, gid };
 }
 
-/** Makes new names and renamed files last. Some file systems cannot do this, and need it not. */
+/** Makes file creations and renames durable. Some file systems neither support nor need this. */
 export async function syncFolder(path: string): Promise<void> {
   const folder = await open(path, 'r').catch(() => undefined);
   try {
@@ -67,7 +69,7 @@ export async function syncFolder(path: string): Promise<void> {
   }
 }
 
-/** Removes what killed processes were writing, but nothing recent: another process may be writing it. */
+/** Removes temporary files left by killed processes. Skips recent ones, which another process may still be writing. */
 export async function removeLeftovers(path: string): Promise<void> {
   const target = linkTarget(path);
   const names = await readdir(dirname(target)).catch(() => []);
@@ -84,10 +86,11 @@ export async function removeLeftovers(path: string): Promise<void> {
 const temporaryStart = (target: string): string => `.${basename(target).slice(0, 200)}.`;
 
 export function writeFailure(path: string, error: NodeJS.ErrnoException): Error {
-  // Kubernetes and Docker can mount a single file, and then its name belongs to the mount.
+  // Kubernetes and Docker can bind-mount a single file, and a mount point cannot be renamed over.
   if (error.code === 'EBUSY')
     return new Error(
-      `${path} is a mount of its own, so it cannot be replaced in one step. Mount its folder instead, or let --write-dir write into a folder that both see.`,
+      `Cannot replace ${path} atomically because it is a mount point. Mount its directory instead, or use ` +
+        '--write-dir with a shared directory.',
     );
-  return new Error(`${path} cannot be written: ${reasonOf(error)}.`);
+  return new Error(`Cannot write ${path}: ${reasonOf(error)}.`);
 }

@@ -2,7 +2,7 @@ import { indentJson, isJsonObject, parseStored } from '@config-guardian/values';
 import { envFile } from '../../files/env-file';
 import { propertiesText } from '../../files/properties-text';
 
-/** Makes the text of a file from the JSON text of a config. Throws `Mistake` for what the format cannot hold. */
+/** Converts a config's JSON to file content. Throws if the format cannot represent the value. */
 type Write = (text: string) => string | Promise<string>;
 
 const yaml: Write = async (text) => {
@@ -10,14 +10,14 @@ const yaml: Write = async (text) => {
   return yamlText(parseStored(text));
 };
 
-/** By the ending of the file name. */
+/** Serializers by file extension. */
 export const outputFormats = {
   json: (text) => `${indentJson(text)}\n`,
   yaml,
   yml: yaml,
   env: (text) => {
     const value = parseStored(text);
-    // A config without members is no mistake here, where nothing is read back.
+    // An empty object is fine here, because the agent never parses the file back.
     return isJsonObject(value) && Object.keys(value).length === 0 ? '' : envFile.write(value);
   },
   properties: (text) => propertiesText(parseStored(text)),

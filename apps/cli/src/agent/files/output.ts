@@ -10,24 +10,24 @@ import { outputFormats } from './output-formats';
 import type { Reminder } from './reminder';
 
 /**
- * What became of a file. `missing`: there is neither a config for it nor a file of an earlier run. `kept`: the file of an
- * earlier run may be newer than what the nodes can tell now.
+ * The outcome of a write. `missing`: the config does not exist and no earlier run left a file. `kept`: the file from an
+ * earlier run may be newer than the values available now.
  */
 export type Written = 'changed' | 'same' | 'missing' | 'kept';
 
-/** A file, or a folder whose files change together. */
+/** A single file, or a directory whose files change atomically. */
 export interface Output {
   readonly reminder: Reminder;
   readonly isThere: boolean;
-  /** Whether somebody has removed a file that is there since the last write. Asked every few seconds. */
+  /** Whether a file has been deleted since the last write. Polled every few seconds. */
   readonly isGone: boolean;
-  /** Writes what is new. Rejects with a reason for people; whatever was there before is still there then. */
+  /** Writes any changes. On failure, keeps the previous content and rejects with a user-facing message. */
   write(values: AgentValues): Promise<Written>;
   /** Resolves when outdated files that were kept for current readers are removed. */
   cleanedUp?(): Promise<void>;
 }
 
-/** The text that the file has to have; undefined if there is no such config. */
+/** Renders the file's content, or returns undefined if the config does not exist. */
 export async function textFor(
   { key, path, format, safeEnv }: FileSettings,
   values: AgentValues,
@@ -38,17 +38,17 @@ export async function textFor(
     return await outputFormats[format](safeEnv ? jsonText(withoutUnsafeVariables(parseStored(held.text))) : held.text);
   } catch (error) {
     if (!(error instanceof Mistake)) throw error;
-    throw new Error(`${key} cannot be written to ${path}: ${error.message} Files that end in .json hold everything.`);
+    throw new Error(`Cannot write ${key} to ${path}: ${error.message} Use a .json file, which supports any value.`);
   }
 }
 
 /**
- * Whether the file of an earlier run may be newer than the values: a node that has lost the others tells old ones, and so does
- * the cache. The values were complete `ageMs` ago.
+ * Whether a file from an earlier run may be newer than the values. A partitioned node and the cache can both serve
+ * stale values; they were last known to be current `ageMs` ago.
  */
 export function mayBeNewer(writtenAt: number, { status }: AgentValues): boolean {
   const sinceMs = Date.now() - writtenAt;
-  // A time in the future says only that the clock was set.
+  // A timestamp in the future only means that the clock was changed.
   return sinceMs >= 0 && status.ageMs > sinceMs;
 }
 
@@ -68,18 +68,18 @@ export async function correctMode(log: AgentLog, path: string, mode: number): Pr
   );
 }
 
-/** For messages: `checkout 12`. */
+/** Formats a key and its version for messages: `checkout 12`. */
 export function versionOf(key: string, values: AgentValues): string {
   const version = values.get(key)?.version;
   return version == null ? key : `${key} ${version}`;
 }
 
-/** What an operation gives, or undefined if there is no such file. Other errors have a reason for people. */
+/** Returns the operation's result, or undefined if the file does not exist. Other errors get a user-facing message. */
 export async function unlessMissing<T>(path: string, operation: Promise<T>): Promise<T | undefined> {
   try {
     return await operation;
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
-    throw new Error(`${path} cannot be read: ${reasonOf(error as Error)}.`, { cause: error });
+    throw new Error(`Cannot read ${path}: ${reasonOf(error as Error)}.`, { cause: error });
   }
 }

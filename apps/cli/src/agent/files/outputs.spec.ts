@@ -31,7 +31,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-/** Configs, each as the JSON text of its content. */
+/** Builds agent values from the JSON text of each config. */
 const having = (texts: Readonly<Record<string, string>>, version = 1, ageMs = 0): AgentValues => ({
   get: (key) => (Object.hasOwn(texts, key) ? { text: texts[key] ?? '', version } : undefined),
   keys: () => Object.keys(texts),
@@ -45,13 +45,13 @@ function aFile(name: string, { mode = 0o600, isReloaded = false } = {}): Written
 
 const read = (name: string): string => readFileSync(join(folder, name), 'utf8');
 
-describe('a written file', () => {
+describe('WrittenFile', () => {
   it.each([
     ['app.json', '{\n  "port": 80,\n  "id": 9223372036854775807\n}\n'],
     ['app.yaml', 'port: 80\nid: 9223372036854775807\n'],
     ['.env', 'port=80\nid=9223372036854775807\n'],
     ['app.properties', 'port=80\nid=9223372036854775807\n'],
-  ])('%s: has the config in the format of its ending, for its owner only', async (name, text) => {
+  ])('writes %s in the format of its extension, readable only by its owner', async (name, text) => {
     expect(await aFile(`new/${name}`).write(having({ app: '{"port":80,"id":9223372036854775807}' }))).toBe('changed');
     expect(read(`new/${name}`)).toBe(text);
     expect(statSync(join(folder, 'new', name)).mode & 0o777).toBe(0o600);
@@ -59,7 +59,7 @@ describe('a written file', () => {
     expect(logged).toEqual([`Wrote ${join(folder, 'new', name)}: app 1.`]);
   });
 
-  it('is replaced in one step, and only when its text changes', async () => {
+  it('replaces the file atomically, and only when its content changes', async () => {
     const [file, path] = [aFile('app.json', { mode: 0o640 }), join(folder, 'app.json')];
     await file.write(having({ app: '1' }));
     const before = statSync(path).ino;
@@ -73,7 +73,7 @@ describe('a written file', () => {
     ]);
   });
 
-  it('is missed when somebody removes it, until it is written again or cannot be', async () => {
+  it('reports a deleted file until the next write attempt', async () => {
     const file = aFile('app.json');
     expect(file.isGone).toBe(false);
     await file.write(having({ app: '1' }));
@@ -84,29 +84,29 @@ describe('a written file', () => {
     expect([await file.write(having({})), file.isGone]).toEqual(['missing', false]);
   });
 
-  it('is missed too when somebody removes it as soon as it is there', async () => {
+  it('reports a file that is deleted immediately after the write', async () => {
     const path = join(folder, 'app.json');
     const removing = new AgentLog('text', () => rmSync(path));
     const file = new WrittenFile({ key: 'app', path, format: 'json' }, 0o600, false, removing);
     expect([await file.write(having({ app: '1' })), file.isGone]).toEqual(['changed', true]);
   });
 
-  it('stays behind the link that leads to it', async () => {
+  it('writes through a symlink', async () => {
     writeFileSync(join(folder, 'real.json'), '');
     symlinkSync('real.json', join(folder, 'app.json'));
     await aFile('app.json').write(having({ app: '1' }));
     expect([readlinkSync(join(folder, 'app.json')), read('real.json')]).toEqual(['real.json', '1\n']);
   });
 
-  it('stays when its config is deleted, and is awaited when there was none', async () => {
+  it('keeps the file of a deleted config, and waits for a config that does not exist yet', async () => {
     const file = aFile('app.json');
     expect(await file.write(having({}))).toBe('missing');
     await file.write(having({ app: '1' }));
     expect([await file.write(having({})), await file.write(having({}))]).toEqual(['same', 'same']);
     expect(read('app.json')).toBe('1\n');
     expect(logged.filter((line) => line.startsWith('warning'))).toEqual([
-      `warning: There is no config app yet: ${join(folder, 'app.json')} is written as soon as somebody makes it.`,
-      `warning: There is no config app any more: ${join(folder, 'app.json')} stays as it is.`,
+      `warning: Config app does not exist yet. ${join(folder, 'app.json')} will be written once it is created.`,
+      `warning: Config app no longer exists. Keeping ${join(folder, 'app.json')}.`,
     ]);
   });
 
@@ -118,10 +118,10 @@ describe('a written file', () => {
     expect(await file.write(unavailable)).toBe('same');
     expect(logged).toEqual([]);
     await file.write(none);
-    expect(logged).toEqual([expect.stringContaining('There is no config app any more')]);
+    expect(logged).toEqual([expect.stringContaining('Config app no longer exists')]);
   });
 
-  it('stays while the nodes may know only older values than an earlier agent', async () => {
+  it('keeps the output of an earlier run while the values may be stale', async () => {
     writeFileSync(join(folder, 'app.json'), 'newer');
     const file = aFile('app.json');
     expect(await file.write(having({ app: '1' }, 1, 60_000))).toBe('kept');
@@ -130,11 +130,11 @@ describe('a written file', () => {
       'changed',
       '2\n',
     ]);
-    // From now on the values only get newer.
+    // After the first write, values can only get newer.
     expect(await file.write(having({ app: '3' }, 3, 60_000))).toBe('changed');
   });
 
-  it('leaves a reminder of the reload before it changes', async () => {
+  it('sets the reload marker before changing the file', async () => {
     const file = aFile('app.json', { isReloaded: true });
     await file.write(having({ app: '1' }));
     expect([file.reminder.isSet, readdirSync(folder)]).toEqual([true, ['.app.json.not-reloaded', 'app.json']]);
@@ -143,25 +143,26 @@ describe('a written file', () => {
     expect(file.reminder.isSet).toBe(false);
   });
 
-  it('says what its format cannot hold, without the value, and keeps what it had', async () => {
+  it('keeps the file and names the field, but not the value, if the format cannot represent it', async () => {
     writeFileSync(join(folder, 'app.env'), 'port=80\n');
     const path = join(folder, 'app.env');
     await expect(aFile('app.env').write(having({ app: '{"limits":{"secret":5}}' }))).rejects.toThrow(
-      `app cannot be written to ${path}: /limits is nested, and NAME=value holds single values only. Files that end in .json hold everything.`,
+      `Cannot write app to ${path}: /limits is nested, but NAME=value files only support scalar values. Use a ` +
+        '.json file, which supports any value.',
     );
     expect(read('app.env')).toBe('port=80\n');
   });
 
-  it('says why it cannot be written', async () => {
+  it('reports why the file cannot be written', async () => {
     writeFileSync(join(folder, 'file'), '');
     await expect(aFile('file/app.json').write(having({ app: '1' }))).rejects.toThrow('file/app.json');
     mkdirSync(join(folder, 'app.json'));
     await expect(aFile('app.json').write(having({ app: '1' }))).rejects.toThrow(
-      `${join(folder, 'app.json')} cannot be read: illegal operation on a directory.`,
+      `Cannot read ${join(folder, 'app.json')}: illegal operation on a directory.`,
     );
   });
 
-  itUnless(withoutMounts(), 'says what to do when it is a mount, and survives a full disk', async () => {
+  itUnless(withoutMounts(), 'explains how to fix a bind-mounted file, and survives a full disk', async () => {
     const [path, disk] = [join(folder, 'app.json'), join(folder, 'disk')];
     writeFileSync(join(folder, 'outside.json'), 'old');
     writeFileSync(path, '');
@@ -170,13 +171,13 @@ describe('a written file', () => {
     execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=64k', 'none', disk]);
     try {
       await expect(aFile('app.json').write(having({ app: '1' }))).rejects.toThrow(
-        `${path} is a mount of its own, so it cannot be replaced in one step. Mount its folder instead, or let --write-dir`,
+        `Cannot replace ${path} atomically because it is a mount point. Mount its directory instead, or use --write-dir`,
       );
       expect(read('app.json')).toBe('old');
       const file = aFile('disk/app.json');
       await file.write(having({ app: '"small"' }));
       await expect(file.write(having({ app: JSON.stringify('x'.repeat(100_000)) }))).rejects.toThrow(
-        `${join(disk, 'app.json')} cannot be written: no space left on device.`,
+        `Cannot write ${join(disk, 'app.json')}: no space left on device.`,
       );
       expect([read('disk/app.json'), readdirSync(disk)]).toEqual(['"small"\n', ['app.json']]);
     } finally {
@@ -186,14 +187,14 @@ describe('a written file', () => {
   });
 });
 
-describe('a written folder', () => {
+describe('WrittenFolder', () => {
   const aFolder = (files?: Readonly<Record<string, string>>, app = 'shop'): WrittenFolder => {
     const named = files && Object.entries(files).map(([key, path]) => ({ key, path, format: outputFormatOf(path)! }));
     return new WrittenFolder({ path: join(folder, 'etc'), files: named }, app, 0o600, true, log);
   };
   const shown = (): readonly string[] => readdirSync(join(folder, 'etc')).filter((name) => !name.startsWith('.'));
 
-  it('changes all files at once, by one link', async () => {
+  it('switches all files atomically with one symlink', async () => {
     const etc = aFolder();
     await etc.write(having({ a: '1', b: '1' }));
     const before = realpathSync(join(folder, 'etc', '..data'));
@@ -204,17 +205,17 @@ describe('a written folder', () => {
     expect([read('etc/a.json'), read('etc/c.json')]).toEqual(['2\n', '2\n']);
     const inode = statSync(join(folder, 'etc', 'c.json')).ino;
     expect(lstatSync(join(folder, 'etc', 'a.json')).isSymbolicLink()).toBe(true);
-    // Who has opened the generation before still finds all of it.
+    // A reader that resolved the previous generation still finds all of its files.
     expect(readFileSync(join(before, 'b.json'), 'utf8')).toBe('1\n');
     await etc.write(having({ a: '3', c: '2' }, 4));
-    // What did not change is not written again.
+    // Unchanged files are not rewritten.
     expect(statSync(join(folder, 'etc', 'c.json')).ino).toBe(inode);
     expect(existsSync(before)).toBe(false);
     await etc.write(having({ a: '4' }, 5));
-    expect(logged.at(-1)).toBe(`Wrote ${join(folder, 'etc')}: a 5, c.json is gone.`);
+    expect(logged.at(-1)).toBe(`Wrote ${join(folder, 'etc')}: a 5, c.json removed.`);
   });
 
-  it('misses each file that somebody removes, and is whole again', async () => {
+  it('detects and restores any deleted file', async () => {
     const etc = aFolder();
     await etc.write(having({ a: '1', b: '1' }));
     for (const name of ['a.json', join('..data', 'b.json'), '..data']) {
@@ -226,7 +227,7 @@ describe('a written folder', () => {
     }
   });
 
-  it('has the named files, and keeps that of a deleted config', async () => {
+  it('writes only the listed files, and keeps the file of a deleted config', async () => {
     const etc = aFolder({ a: 'a.env', b: 'b.json' });
     expect(await etc.write(having({ a: '{"x":1}', other: '1' }))).toBe('changed');
     expect(shown()).toEqual(['a.env']);
@@ -234,13 +235,13 @@ describe('a written folder', () => {
     expect([shown(), read('etc/a.env'), read('etc/b.json')]).toEqual([['a.env', 'b.json'], 'x=1\n', '2\n']);
   });
 
-  it('stays while the nodes may know only older values than an earlier agent', async () => {
+  it('keeps the output of an earlier run while the values may be stale', async () => {
     await aFolder().write(having({ a: '2' }));
     expect(await aFolder().write(having({ a: '1' }, 1, 60_000))).toBe('kept');
     expect([read('etc/a.json'), await aFolder().write(having({ a: '3' }))]).toEqual(['2\n', 'changed']);
   });
 
-  it('is whole while two agents of a service write it, as during a restart', async () => {
+  it('stays consistent while two agents of one service write to it, as during a restart', async () => {
     const agents = [aFolder(), aFolder()];
     for (let n = 1; n < 9; n += 1) {
       await agents[n % 2]?.write(having({ a: String(n), same: '0' }, n));
@@ -248,20 +249,20 @@ describe('a written folder', () => {
     }
   });
 
-  it('is left alone if somebody else writes there', async () => {
+  it('does not overwrite files that belong to another agent or program', async () => {
     await aFolder().write(having({ a: '1' }));
     await expect(aFolder(undefined, 'mail').write(having({ a: '1' }))).rejects.toThrow(
-      'Give each agent a folder of its own',
+      'Give each agent its own directory',
     );
     rmSync(join(folder, 'etc', 'a.json'));
     writeFileSync(join(folder, 'etc', 'a.json'), 'mine');
     await expect(aFolder().write(having({ a: '2' }))).rejects.toThrow(
-      'a.json is there already, and not from the agent',
+      'a.json already exists and was not created by the agent',
     );
     expect(read('etc/a.json')).toBe('mine');
   });
 
-  it('has the old files or the new ones when one of them cannot be written', async () => {
+  it('keeps all old files if one of the new ones cannot be written', async () => {
     const etc = aFolder({ a: 'a.json', b: 'b.env' });
     await etc.write(having({ a: '1', b: '{"x":1}' }));
     await expect(etc.write(having({ a: '2', b: '{"x":{}}' }))).rejects.toThrow('/x is nested');

@@ -5,13 +5,12 @@ import { makeFolder } from '../../files/make-folder';
 import { syncFolder, writeFailure } from './durable-file';
 
 /**
- * A file that is there from before a change until its reload has worked. So an agent that was killed in between knows at its
- * next start that a reload is due.
+ * A marker file that is created before a change is written and removed once the reload succeeds. If the agent is killed
+ * in between, the marker tells the next run that a reload is pending.
  */
 export class Reminder {
   private constructor(private readonly path: string) {}
 
-  /** Beside a file that the agent writes. */
   static besideFile(path: string): Reminder {
     return new Reminder(join(dirname(path), `.${basename(path).slice(0, 200)}.not-reloaded`));
   }
@@ -24,7 +23,7 @@ export class Reminder {
     return existsSync(this.path);
   }
 
-  /** Resolves when it is on disk. */
+  /** Resolves once the marker is on disk. */
   async set(): Promise<void> {
     if (this.isSet) return;
     makeFolder(dirname(this.path));
@@ -37,7 +36,7 @@ export class Reminder {
     }
   }
 
-  /** If this does not last, there is a reload too many. */
+  /** Not synced to disk: losing the removal only causes one extra reload. */
   clear(): void {
     rmSync(this.path, { force: true });
   }

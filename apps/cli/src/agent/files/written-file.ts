@@ -8,20 +8,22 @@ import type { Output, Written } from './output';
 import { correctMode, logModeChange, mayBeNewer, textFor, unlessMissing, versionOf } from './output';
 import { Reminder } from './reminder';
 
-/** A file with one config. When the config is deleted, the file stays: the service still needs values. */
+/**
+ * A file that holds one config. The file is kept when the config is deleted, because the service still needs values.
+ */
 export class WrittenFile implements Output {
   readonly reminder: Reminder;
   #isTidy = false;
   #isMissing = false;
-  /** Whether this agent has brought the file up to date before. */
+  /** Whether this agent has synced the file at least once. */
   #isOwn = false;
-  /** Whether the last write has left a file. */
+  /** Whether the file existed after the last write. */
   #isLeft = false;
 
   constructor(
     private readonly file: FileSettings,
     private readonly mode: number,
-    /** Whether something has to be reloaded after a change. */
+    /** Whether a change requires a reload. */
     private readonly isReloaded: boolean,
     private readonly log: AgentLog,
   ) {
@@ -39,7 +41,7 @@ export class WrittenFile implements Output {
   async write(values: AgentValues): Promise<Written> {
     this.#isLeft = false;
     const written = await this.#write(values);
-    // Somebody may have removed the file since: to look now would take that for a file that never was.
+    // Do not check the disk here: a file that was deleted right after the write would look as if it had never existed.
     this.#isLeft = written !== 'missing';
     return written;
   }
@@ -70,13 +72,13 @@ export class WrittenFile implements Output {
 
   #leave(isThere: boolean, { status }: AgentValues): Written {
     const { key, path } = this.file;
-    // The client has already warned of a config that exists but cannot be served.
+    // The SDK has already logged a warning for a config that exists but cannot be served.
     const isUnavailable = status.unavailable?.includes(key) ?? false;
     if (!this.#isMissing && !isUnavailable)
       this.log.warn(
         isThere
-          ? `There is no config ${key} any more: ${path} stays as it is.`
-          : `There is no config ${key} yet: ${path} is written as soon as somebody makes it.`,
+          ? `Config ${key} no longer exists. Keeping ${path}.`
+          : `Config ${key} does not exist yet. ${path} will be written once it is created.`,
       );
     this.#isMissing = !isUnavailable;
     return isThere ? 'same' : 'missing';

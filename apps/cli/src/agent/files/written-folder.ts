@@ -25,31 +25,32 @@ import { logModeChange, mayBeNewer, textFor, unlessMissing, versionOf } from './
 import { Reminder } from './reminder';
 
 const link = '..data';
-/** Longer than it takes to write all files. */
+/** A generation older than this is abandoned: writing all files never takes that long. */
 const leftOverMs = 60_000;
-/** How long the previous generation stays, for a reader that has resolved `..data` just before the switch. */
+/** How long the previous generation is kept, for readers that resolved `..data` just before the switch. */
 const lingerMs = 1_000;
 const atOnce = 16;
-/** The most changes that a line of the log names. */
+/** The maximum number of changes listed in one log line. */
 const mostShown = 10;
 
-/** The texts by the names of their files. */
+/** File contents by file name. */
 type Texts = ReadonlyMap<string, string>;
 
 /**
- * A folder whose files change all at once, as Kubernetes does it: each is a link to `..data/NAME`, and `..data` is a link to
- * a folder with one generation of the texts. The previous generation is removed shortly after a switch: an inotify
- * watch follows the links to a file in it, and gets its only event from that removal.
+ * A directory whose files change atomically, like a Kubernetes ConfigMap volume. Each file is a symlink to
+ * `..data/NAME`, and `..data` is a symlink to the current generation's directory. The previous generation is removed
+ * shortly after a switch, because an inotify watch follows the symlinks into it and only gets an event from that
+ * removal.
  */
 export class WrittenFolder implements Output {
   readonly reminder: Reminder;
   readonly #path: string;
-  /** Generations begin with this. Another service could be reading a folder of another name. */
+  /** The prefix of this app's generations. A generation with another prefix may be in use by another service. */
   readonly #start: string;
-  /** Those that this agent has made and not removed yet. */
+  /** Generations that this agent has created and not yet removed. */
   readonly #made = new Set<string>();
   readonly #missing = new Set<string>();
-  /** The files that the last write has left. */
+  /** The files that existed after the last write. */
   #left: readonly string[] = [];
   #removal: Promise<void> = Promise.resolve();
 
@@ -82,7 +83,7 @@ export class WrittenFolder implements Output {
     const files =
       this.folder.files ?? values.keys().map((key): FileSettings => ({ key, path: `${key}.json`, format: 'json' }));
     const versions = new Map(files.map(({ key, path }) => [path, versionOf(key, values)]));
-    // All are asked for in this turn, so they are of one moment.
+    // All values are read in the same tick, so they form a consistent snapshot.
     const given = await Promise.all(files.map(async (file) => [file.path, await textFor(file, values)] as const));
     makeFolder(this.#path);
     const [current, held] = await this.#held();
@@ -104,7 +105,7 @@ export class WrittenFolder implements Output {
       if (otherMode !== undefined) logModeChange(this.log, `the files in ${this.#path}`, otherMode, this.mode);
       const shown = changed
         .slice(0, mostShown)
-        .map((name) => (texts.has(name) ? versions.get(name) : `${name} is gone`));
+        .map((name) => (texts.has(name) ? versions.get(name) : `${name} removed`));
       if (changed.length > mostShown) shown.push(`${changed.length - mostShown} more`);
       if (!isSame) this.log.info(`Wrote ${this.#path}: ${shown.join(', ')}.`, { path: this.#path });
       await this.#link(links, texts);
@@ -123,21 +124,22 @@ export class WrittenFolder implements Output {
     return found && (found.mode & 0o777) !== this.mode ? found.mode : undefined;
   }
 
-  /** The present generation and its texts. */
+  /** Reads the name and contents of the current generation. */
   async #held(): Promise<readonly [current: string | undefined, texts: Texts | undefined]> {
     const place = join(this.#path, link);
     const current = await unlessMissing(place, readlink(place));
     if (current === undefined) return [undefined, undefined];
     if (!current.startsWith(this.#start))
       throw new Error(
-        `${this.#path} has the files of something else: ${link} is ${current}. Give each agent a folder of its own, or remove that link.`,
+        `${this.#path} is managed by another agent or program: ${link} points to ${current}. Give each agent its ` +
+          'own directory, or remove that symlink.',
       );
     const names = (await unlessMissing(place, readdir(place))) ?? [];
     const texts = names.map(async (name) => [name, await readFile(join(place, name), 'utf8')] as const);
     return [current, new Map(await Promise.all(texts))];
   }
 
-  /** A file that was named keeps its text when its config is deleted. */
+  /** Computes the contents to write. An explicitly listed file keeps its content when its config is deleted. */
   #wanted(
     files: readonly FileSettings[],
     given: readonly (readonly [name: string, text: string | undefined])[],
@@ -154,14 +156,17 @@ export class WrittenFolder implements Output {
       else if (!this.#missing.has(key)) {
         this.#missing.add(key);
         this.log.warn(
-          `There is no config ${key}: ${join(this.#path, name)} ${kept === undefined ? 'is written as soon as somebody makes it' : 'stays as it is'}.`,
+          `Config ${key} does not exist. ${join(this.#path, name)} ` +
+            `${kept === undefined ? 'will be written once it is created' : 'is left unchanged'}.`,
         );
       }
     }
     return [texts, isWhole];
   }
 
-  /** The links of this agent that are there. Rejects if a file of somebody else has one of the names. */
+  /**
+   * Lists the agent's existing symlinks. Rejects if one of the names is taken by a file that the agent did not create.
+   */
   async #linksFor(texts: Texts): Promise<ReadonlySet<string>> {
     const links = new Set<string>();
     for (const entry of await readdir(this.#path, { withFileTypes: true })) {
@@ -169,7 +174,9 @@ export class WrittenFolder implements Output {
       const isOwn = entry.isSymbolicLink() && (await readlink(join(this.#path, name))) === join(link, name);
       if (isOwn) links.add(name);
       else if (texts.has(name))
-        throw new Error(`${join(this.#path, name)} is there already, and not from the agent. Move it away.`);
+        throw new Error(
+          `${join(this.#path, name)} already exists and was not created by the agent. Move or delete it.`,
+        );
     }
     return links;
   }
@@ -181,10 +188,10 @@ export class WrittenFolder implements Output {
     try {
       const owner = await ownerFor(this.#path);
       await mkdir(place, { mode: 0o700 });
-      // Whoever may read the files may enter.
+      // Grant execute permission on the directory wherever the files have read permission.
       await chmod(place, this.mode | ((this.mode & 0o444) >> 2));
       if (owner) await chown(place, owner.uid, owner.gid);
-      // Disks take many files at once in less time than one after the other.
+      // Writing files concurrently is faster than writing them one by one.
       const waiting = [...texts];
       const write = async (): Promise<void> => {
         for (let file = waiting.pop(); file; file = waiting.pop()) {
@@ -218,7 +225,7 @@ export class WrittenFolder implements Output {
     }
   }
 
-  /** Keeps the present generation and the one before. What another agent is just writing is not old. */
+  /** Removes all generations except the given ones and recent ones, which another agent may still be writing. */
   async #removeOld(...kept: readonly (string | undefined)[]): Promise<void> {
     for (const name of await readdir(this.#path)) {
       if (!name.startsWith(this.#start) || kept.includes(name)) continue;
@@ -235,7 +242,10 @@ export class WrittenFolder implements Output {
   }
 }
 
-/** Gives a file another name. It is on disk already, and never changes. False where the file system cannot do this. */
+/**
+ * Hard-links an unchanged file, which is already on disk and immutable. Returns false if the file system does not
+ * support it.
+ */
 const linked = (path: string, name: string): Promise<boolean> =>
   linkFile(path, name).then(
     () => true,

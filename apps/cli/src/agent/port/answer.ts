@@ -10,11 +10,11 @@ export interface Answer {
   readonly type?: string;
   readonly headers?: Readonly<Record<string, string>>;
   readonly etag?: string;
-  /** In pieces if it may be long, so that it is never in memory as a whole. */
+  /** Use an iterable for large bodies, so that they are never held in memory in full. */
   readonly body: string | Iterable<string>;
 }
 
-/** Browsers hand nothing of an answer with these to pages of others, not even as a script. */
+/** These headers stop browsers from exposing a response to other origins, even as a script. */
 export const headersOfAll: Readonly<Record<string, string>> = {
   'Cache-Control': 'no-cache',
   'Cross-Origin-Resource-Policy': 'same-origin',
@@ -43,13 +43,13 @@ export function etagOf(parts: Iterable<string>): string {
   return `"${hash.digest('base64url').slice(0, 22)}"`;
 }
 
-/** Whether If-None-Match has the tag. Proxies that compress an answer make it a weak one. */
+/** Whether If-None-Match contains the ETag. Proxies that compress a response turn it into a weak ETag. */
 const isKnown = (etag: string, known = ''): boolean =>
   known.split(',').some((one) => ['*', etag].includes(one.trim().replace(/^W\//, '')));
 
 const blockLength = 65_536;
 
-/** Joins short pieces, because each block costs a system call. */
+/** Joins short pieces, because each write costs a system call. */
 function* inBlocks(pieces: Iterable<string>): Generator<string> {
   let block = '';
   for (const piece of pieces) {

@@ -3,16 +3,17 @@ import { hostIn, isLoopback } from './listen-address';
 import { RefusedRequest } from './refused-request';
 
 /**
- * Refuses web pages. A browser on this machine reaches the port too, and would give a page what it reads there if the name
- * of the page leads to this machine (DNS rebinding): such a request has that name as its Host.
+ * Rejects requests from web pages. A local browser can reach the port, and DNS rebinding would let a page read the
+ * response. Such a request carries the page's host name in its Host header.
  */
 export function refuseWebPages(headers: IncomingHttpHeaders, onLoopback: boolean): void {
   const { host = '', origin, 'sec-fetch-site': site } = headers;
   if (onLoopback && !isLocalName(host))
-    refuse(`The header Host is ${JSON.stringify(host.slice(0, 100))}. Ask for 127.0.0.1, [::1] or localhost.`);
-  // A page also sends requests without Origin, such as for images. Somebody who types the address is no page: "none".
+    refuse(`Host ${JSON.stringify(host.slice(0, 100))} is not allowed. Use 127.0.0.1, [::1] or localhost.`);
+  // Pages also send requests without Origin, for example for images. Sec-Fetch-Site is "none" when the user types the
+  // URL.
   if (origin !== undefined || (site !== undefined && site !== 'none'))
-    refuse('Web pages may not read the values, and the headers Origin and Sec-Fetch-Site tell that one asks.');
+    refuse('Requests from web pages are not allowed (detected by the Origin or Sec-Fetch-Site header).');
 }
 
 function isLocalName(host: string): boolean {

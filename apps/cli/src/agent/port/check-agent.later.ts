@@ -7,13 +7,18 @@ import { listenAddressFrom } from './listen-address';
 
 const patienceMs = 5_000;
 
-/** Asks the agent that listens there whether it has values, and returns what it says. Stops if it has none. */
+/** Returns the health response of the agent at `listen`. Fails the command if the agent is not healthy. */
 export async function checkAgent(listen: string): Promise<string> {
   const { status, body } = await ask(listen);
   if (status === 200) return body;
   if (status === 503 && body.includes('"unavailable"'))
-    return stop('failed', `The agent at ${listen} has configs that the nodes cannot serve: ${body}`);
-  return stop('failed', status === 503 ? `The agent at ${listen} has no values yet.` : `No agent is at ${listen}.`);
+    return stop('failed', `The agent at ${listen} has configs that the cluster cannot serve: ${body}`);
+  return stop(
+    'failed',
+    status === 503
+      ? `The agent at ${listen} has not loaded its configs yet.`
+      : `The server at ${listen} is not an agent.`,
+  );
 }
 
 async function ask(listen: string): Promise<{ readonly status: number | undefined; readonly body: string }> {
@@ -25,7 +30,7 @@ async function ask(listen: string): Promise<{ readonly status: number | undefine
     return { status: answer.statusCode, body: await text(answer) };
   } catch (error) {
     const { name, message } = error as Error;
-    const why = name === 'AbortError' ? `it says nothing for ${patienceMs / 1_000} s` : message;
-    return stop('failed', `No agent answers at ${listen}: ${why}.`);
+    const why = name === 'AbortError' ? `no response within ${patienceMs / 1_000} s` : message;
+    return stop('failed', `Cannot reach an agent at ${listen}: ${why}.`);
   }
 }

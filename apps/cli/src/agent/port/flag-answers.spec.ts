@@ -13,7 +13,7 @@ const checkout = '{"port":8080,"id":12345678901234567890,"list":["EUR"],"a/b c":
 const flags = '/ofrep/v1/evaluate/flags';
 const context = '{"context":{"targetingKey":"ada"}}';
 
-/** What each provider sends for a flag: its own path, headers and body, as recorded. */
+/** Recorded flag requests of each provider: path, headers and body. */
 const requests: readonly (readonly [provider: string, path: string, headers: readonly string[], body: string])[] = [
   // @openfeature/ofrep-provider 0.1.3, then 0.2.5, on Node 20.
   ['Node', 'checkout/port', ['connection: keep-alive', 'sec-fetch-mode: cors', 'content-length: 34'], context],
@@ -23,9 +23,9 @@ const requests: readonly (readonly [provider: string, path: string, headers: rea
     ['connection: keep-alive', 'sec-fetch-mode: cors', 'content-length: 14'],
     '{"context":{}}',
   ],
-  // openfeature-provider-ofrep 0.3.0 with requests 2.28. Without a context, the body is empty or has none.
+  // openfeature-provider-ofrep 0.3.0 with requests 2.28. Without a context, the body is empty or `{}`.
   ['Python', 'checkout/port', ['Connection: keep-alive', 'Content-Type: application/json', 'Content-Length: 2'], '{}'],
-  // dev.openfeature.contrib.providers.ofrep 0.0.2 on Java 17, which asks for HTTP/2 each time.
+  // dev.openfeature.contrib.providers.ofrep 0.0.2 on Java 17, which requests an HTTP/2 upgrade every time.
   [
     'Java',
     'checkout/port',
@@ -35,10 +35,10 @@ const requests: readonly (readonly [provider: string, path: string, headers: rea
     ],
     context,
   ],
-  // go-sdk-contrib/providers/ofrep 0.1.7. Older ones send no Content-Type, and a context may be null.
+  // go-sdk-contrib/providers/ofrep 0.1.7. Older versions send no Content-Type, and the context may be null.
   ['Go', 'checkout/port', ['Content-Length: 34', 'Accept-Encoding: gzip'], context],
   ['Go', 'checkout/port', ['Content-Length: 16', 'Accept-Encoding: gzip'], '{"context":null}'],
-  // OpenFeature.Providers.Ofrep 0.1.5. Its JsonContent has no length.
+  // OpenFeature.Providers.Ofrep 0.1.5. Its JsonContent sends no Content-Length.
   [
     '.NET',
     'checkout%2Fport',
@@ -49,7 +49,7 @@ const requests: readonly (readonly [provider: string, path: string, headers: rea
   ['Ruby', 'checkout%2Fport', ['Connection: keep-alive', 'Keep-Alive: 30', 'Content-Length: 34'], context],
 ];
 
-describe('the port of the agent, for OpenFeature', () => {
+describe('agent OFREP endpoint', () => {
   const values = new GivenValues({ checkout, stopped: 'false' });
   let port: OpenPort;
   let url: string;
@@ -64,12 +64,12 @@ describe('the port of the agent, for OpenFeature', () => {
     return [answer.status, await answer.json()];
   };
 
-  it.each(requests)('answers the provider for %s, which asks for %s', async (_provider, path, headers, body) => {
+  it.each(requests)('serves the %s provider, which requests %s', async (_provider, path, headers, body) => {
     const socket = connect(Number(new URL(url).port), '127.0.0.1');
     const answering = answerOf(socket);
     socket.write([`POST ${flags}/${path} HTTP/1.1`, 'Host: localhost:8016', ...headers, '', body].join('\r\n'));
     await once(socket, 'data');
-    // Each provider uses its connection again.
+    // Every provider reuses its connection.
     socket.write('GET /configs/stopped HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n');
     const answer = await answering;
     const [own = '', other] = answer.body.split('HTTP/1.1 200 OK');
@@ -86,16 +86,16 @@ describe('the port of the agent, for OpenFeature', () => {
     ['checkout/id', 'checkout/id', '12345678901234567890'],
     ['checkout/list/0', 'checkout/list/0', '"EUR"'],
     ['checkout/a~1b%20c', 'checkout/a~1b c', '"x"'],
-    // As the provider for Ruby sends the same.
+    // The Ruby provider's encoding of the same flag.
     ['checkout%2Fa~1b+c', 'checkout/a~1b+c', '"x"'],
     ['checkout/%C3%A9?flagConfigEtag=1', 'checkout/é', 'true'],
-  ])('gives the value of %s with every digit', async (path, key, text) => {
+  ])('returns the value of %s at full precision', async (path, key, text) => {
     const answer = await fetch(`${url}${flags}/${path}`, { method: 'POST' });
     expect(answer.headers.get('content-type')).toBe('application/json');
     expect(await answer.text()).toContain(`{"key":"${key}","value":${text},"reason":"STATIC"`);
   });
 
-  it('leaves null to the code of the service, and says of a default that it is one', async () => {
+  it('reports null as DISABLED, and a default as the variant "default"', async () => {
     const nothing = { key: 'checkout/none', reason: 'DISABLED', variant: '3', metadata: { index: 7 } };
     expect(await ask('checkout/none')).toEqual([200, nothing]);
     values.set('limit', '10', null);
@@ -103,35 +103,35 @@ describe('the port of the agent, for OpenFeature', () => {
   });
 
   it.each([
-    ['chekcout', undefined, 404, 'FLAG_NOT_FOUND', 'There is no config "chekcout".'],
-    ['checkout/prot', undefined, 404, 'FLAG_NOT_FOUND', 'checkout has nothing at /prot.'],
-    ['checkout/list/length', undefined, 404, 'FLAG_NOT_FOUND', 'checkout has nothing at /list/length.'],
-    ['checkout%23/port', undefined, 404, 'FLAG_NOT_FOUND', 'or a place in it, such as checkout/port.'],
-    ['', undefined, 404, 'FLAG_NOT_FOUND', 'There is no config "".'],
-    ['checkout/a~b', undefined, 400, 'PARSE_ERROR', '~ in the name of a member is written ~0'],
-    ['checkout/100%', undefined, 400, 'PARSE_ERROR', 'a percent sign in a path is written %25'],
-    ['checkout', '{"context":', 400, 'PARSE_ERROR', 'The body is no JSON: '],
-    ['checkout', `"${'x'.repeat(300_000)}"`, 400, 'INVALID_CONTEXT', 'The context has more than 262144 bytes.'],
-  ])('says what is wrong with %s', async (path, body, status, errorCode, errorDetails) => {
+    ['chekcout', undefined, 404, 'FLAG_NOT_FOUND', 'Config "chekcout" was not found.'],
+    ['checkout/prot', undefined, 404, 'FLAG_NOT_FOUND', 'checkout has no value at /prot.'],
+    ['checkout/list/length', undefined, 404, 'FLAG_NOT_FOUND', 'checkout has no value at /list/length.'],
+    ['checkout%23/port', undefined, 404, 'FLAG_NOT_FOUND', 'or a path inside a config, such as checkout/port.'],
+    ['', undefined, 404, 'FLAG_NOT_FOUND', 'Config "" was not found.'],
+    ['checkout/a~b', undefined, 400, 'PARSE_ERROR', 'escape ~ in a field name as ~0'],
+    ['checkout/100%', undefined, 400, 'PARSE_ERROR', 'encode a percent sign in the path as %25'],
+    ['checkout', '{"context":', 400, 'PARSE_ERROR', 'The request body is not valid JSON: '],
+    ['checkout', `"${'x'.repeat(300_000)}"`, 400, 'INVALID_CONTEXT', 'The context is larger than 262144 bytes.'],
+  ])('returns a descriptive error for %s', async (path, body, status, errorCode, errorDetails) => {
     const key = path.replace('%23', '#');
     const details = expect.stringContaining(errorDetails) as string;
     expect(await ask(path, body)).toEqual([status, { key, errorCode, errorDetails: details, metadata: {} }]);
   });
 
-  it('says that it has no values yet with the status that providers know', async () => {
+  it('returns PROVIDER_NOT_READY with status 500 before the configs are loaded', async () => {
     const { status } = values;
     values.status = { source: 'defaults', index: 0, ageMs: Infinity };
     expect(await ask('other')).toMatchObject([500, { key: 'other', errorCode: 'PROVIDER_NOT_READY' }]);
     values.status = status;
   });
 
-  it('takes only POST, and names itself where nothing is', async () => {
+  it('allows only POST, and returns an OFREP error for unknown paths', async () => {
     expect((await fetch(`${url}${flags}/checkout`)).headers.get('allow')).toBe('POST');
     const elsewhere = await fetch(`${url}/ofrep/v1/configuration`);
     expect([elsewhere.status, await elsewhere.json()]).toMatchObject([404, { errorCode: 'GENERAL' }]);
   });
 
-  describe('with the library of the provider for Node', () => {
+  describe("with the Node provider's library", () => {
     let api: OFREPApi;
     let client: Client;
     beforeAll(async () => {
@@ -141,18 +141,18 @@ describe('the port of the agent, for OpenFeature', () => {
     });
     afterAll(() => OpenFeature.clearProviders());
 
-    it('gives values of each type, or the default of the caller with the reason', async () => {
+    it("returns values of each type, or the caller's default with a reason", async () => {
       expect(await client.getNumberDetails('checkout/port', 1)).toMatchObject({ value: 8080, variant: '3' });
       expect(await client.getBooleanValue('stopped', true)).toBe(false);
       expect(await client.getStringValue('checkout/list/0', '')).toBe('EUR');
       expect(await client.getObjectValue<JsonValue>('checkout/list', [])).toEqual(['EUR']);
       expect(await client.getNumberDetails('checkout/none', 1)).toMatchObject({ value: 1, reason: 'DISABLED' });
-      const missing = { value: 1, errorCode: 'FLAG_NOT_FOUND', errorMessage: 'checkout has nothing at /prot.' };
+      const missing = { value: 1, errorCode: 'FLAG_NOT_FOUND', errorMessage: 'checkout has no value at /prot.' };
       expect(await client.getNumberDetails('checkout/prot', 1)).toMatchObject(missing);
       expect(await client.getNumberDetails('stopped', 1)).toMatchObject({ value: 1, errorCode: 'TYPE_MISMATCH' });
     });
 
-    it('gives all flags at once, and again only when one has changed', async () => {
+    it('returns all flags in bulk, and 304 until one changes', async () => {
       const all = await api.postBulkEvaluateFlags({ context: { targetingKey: 'ada' } });
       const told = (all.httpStatus === 200 && all.value.flags) || [];
       expect(told.map(({ key }) => key)).toEqual([
@@ -169,7 +169,7 @@ describe('the port of the agent, for OpenFeature', () => {
   });
 });
 
-/** Does what @openfeature/ofrep-provider does with its library. */
+/** Uses the library in the same way as the `@openfeature/ofrep-provider` package. */
 function providerWith(api: OFREPApi): Provider {
   const resolve = async <Value extends JsonValue>(flag: string, given: Value): Promise<ResolutionDetails<Value>> => {
     const { httpStatus, value } = await api.postEvaluateFlag(flag, { context: {} });

@@ -17,29 +17,34 @@ import type { PortProblem } from './refused-request';
 import { RefusedRequest } from './refused-request';
 
 /**
- * The part of the OpenFeature Remote Evaluation Protocol that providers use. Some fail without members that the protocol
- * calls optional, or on reasons that their SDK does not know, so every answer has the same members and only two reasons.
+ * Implements the part of the OpenFeature Remote Evaluation Protocol (OFREP) that providers use. Some providers fail if
+ * optional fields are absent, or on reasons that their SDK does not know, so every response has the same fields and one
+ * of only two reasons.
  */
 
-/** One flag: a config, `checkout`, or a place in it, `checkout/port`. */
+/** Evaluates one flag: a config (`checkout`) or a path inside it (`checkout/port`). */
 export function flagAnswer(values: AgentValues, flag: string): Answer {
   const slash = flag.indexOf('/');
   const [key, pointer] = slash === -1 ? [flag, ''] : [flag.slice(0, slash), flag.slice(slash)];
   if (key.includes('#'))
-    refuse(404, 'config-not-found', `A flag is a config, such as checkout, or a place in it, such as checkout/port.`);
+    refuse(
+      404,
+      'config-not-found',
+      'A flag must be a config key, such as checkout, or a path inside a config, such as checkout/port.',
+    );
   const tokens = tokensOf(pointer);
-  if (!tokens) refuse(400, 'malformed-request', `${flag}: ~ in the name of a member is written ~0, and / is ~1.`);
+  if (!tokens) refuse(400, 'malformed-request', `Invalid flag ${flag}: escape ~ in a field name as ~0, and / as ~1.`);
   const config = requireConfig(values, key);
   const content = parseStored(config.text);
-  // The provider for Ruby sends a blank as a plus.
+  // The Ruby provider encodes a space as a plus sign.
   const value = valueAt(content, tokens) ?? valueAt(content, withBlanks(tokens));
-  if (value === undefined) refuse(404, 'config-not-found', `${key} has nothing at ${pointer}.`);
+  if (value === undefined) refuse(404, 'config-not-found', `${key} has no value at ${pointer}.`);
   return { body: flagText(flag, value, config, { index: values.status.index }) };
 }
 
 const withBlanks = (tokens: readonly string[]): readonly string[] => tokens.map((token) => token.replaceAll('+', ' '));
 
-/** All configs and all places in them, for providers that ask for all flags at once and keep them. */
+/** Lists every config and every path inside it, for providers that fetch all flags in bulk and cache them. */
 export function flagsAnswer(values: AgentValues): Answer {
   const configs = allConfigs(values);
   return {
@@ -64,7 +69,10 @@ function* flagsIn(config: HeldConfig, flag: string, value: JsonValue): Generator
   for (const [name, member] of members) yield* flagsIn(config, appendToken(flag, name), member);
 }
 
-/** Providers have no null. For a flag that is disabled, they give the default in the code of the service. */
+/**
+ * Providers cannot represent null. Reporting the flag as disabled makes them return the default from the service's
+ * code.
+ */
 function flagText(key: string, value: JsonValue, { version }: HeldConfig, metadata: object): string {
   return jsonText({
     key,
@@ -74,7 +82,7 @@ function flagText(key: string, value: JsonValue, { version }: HeldConfig, metada
   });
 }
 
-/** Those of https://openfeature.dev/specification/types#error-code that fit. */
+/** The closest matches in https://openfeature.dev/specification/types#error-code. */
 const errorCodes: Partial<Readonly<Record<PortProblem, string>>> = {
   'config-not-found': 'FLAG_NOT_FOUND',
   'malformed-json': 'PARSE_ERROR',
@@ -83,7 +91,7 @@ const errorCodes: Partial<Readonly<Record<PortProblem, string>>> = {
   'payload-too-large': 'INVALID_CONTEXT',
 };
 
-/** An error in the form that providers read. Of the errors of a server, they know only status 500. */
+/** Formats an error for OFREP providers. The only 5xx status code that they understand is 500. */
 export const flagProblemAnswer = (
   flag: string | undefined,
   { status, code, message, headers }: RefusedRequest,

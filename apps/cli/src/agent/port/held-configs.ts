@@ -1,19 +1,18 @@
 import type { AgentValues } from '../agent-values';
 import { RefusedRequest } from './refused-request';
 
-/** A config as the agent has it. */
 export interface HeldConfig {
   readonly key: string;
-  /** JSON with every digit. */
+  /** JSON with numbers at full precision. */
   readonly text: string;
   /** Null for a default. */
   readonly version: number | null;
 }
 
-/** Whether the nodes, or the cache of the last run, have told the configs. */
+/** Whether the configs have been loaded, from a node or from the cache. */
 export const hasValues = ({ status }: AgentValues): boolean => status.source !== 'defaults';
 
-/** All configs at this moment, by key. */
+/** Returns a snapshot of all configs, sorted by key. */
 export function allConfigs(values: AgentValues): readonly HeldConfig[] {
   refuseEarly(values);
   for (const key of values.status.unavailable ?? []) requireConfig(values, key);
@@ -26,7 +25,7 @@ export function requireConfig(values: AgentValues, key: string): HeldConfig {
   if (found) return found;
   if (values.status.unavailable?.includes(key))
     throw new RefusedRequest(503, 'secrets-key-missing', `No node can decrypt the secrets of ${key}.`);
-  throw new RefusedRequest(404, 'config-not-found', `There is no config ${JSON.stringify(key)}.`);
+  throw new RefusedRequest(404, 'config-not-found', `Config ${JSON.stringify(key)} was not found.`);
 }
 
 function findConfig(values: AgentValues, key: string): HeldConfig | undefined {
@@ -34,7 +33,7 @@ function findConfig(values: AgentValues, key: string): HeldConfig | undefined {
   return held && { key, text: held.text, version: held.version };
 }
 
-/** No config is missing before somebody has told what there is. */
+/** Until the configs are loaded, respond with 503 rather than claiming that a config does not exist. */
 function refuseEarly(values: AgentValues): void {
-  if (!hasValues(values)) throw new RefusedRequest(503, 'not-ready', 'No node has told the agent the configs yet.');
+  if (!hasValues(values)) throw new RefusedRequest(503, 'not-ready', 'The agent has not loaded its configs yet.');
 }

@@ -1,23 +1,23 @@
 import { addressText, listenAddressFrom } from './listen-address';
 
-describe('where the agent listens', () => {
+describe('listen address', () => {
   it.each([
     ['127.0.0.1:8016', { host: '127.0.0.1', port: 8016 }],
     ['127.3.2.1:1', { host: '127.3.2.1', port: 1 }],
     ['[::1]:65535', { host: '::1', port: 65_535 }],
     ['unix:/run/cg/agent.sock', { path: '/run/cg/agent.sock' }],
     ['unix:agent.sock', { path: 'agent.sock' }],
-  ])('takes %s', (text, address) => {
+  ])('accepts %s', (text, address) => {
     expect(listenAddressFrom(text, false)).toEqual(address);
     expect(addressText(listenAddressFrom(text, false))).toBe(text);
   });
 
-  it('takes localhost for the address that every program finds by this name', () => {
+  it('maps localhost to 127.0.0.1', () => {
     expect(listenAddressFrom('localhost:8016', false)).toEqual({ host: '127.0.0.1', port: 8016 });
   });
 
   it.each(['0.0.0.0:8016', '[::]:8016', '10.0.0.3:8016', '[::ffff:10.0.0.3]:8016', '[fe80::1]:80'])(
-    'takes %s only if other machines may read',
+    'accepts %s only with --allow-remote',
     (text) => {
       expect(() => listenAddressFrom(text, false)).toThrow('--allow-remote');
       expect(addressText(listenAddressFrom(text, true))).toBe(text);
@@ -27,14 +27,14 @@ describe('where the agent listens', () => {
   it.each([
     ...['', '8016', ':8016', '127.0.0.1', '127.0.0.1:', '127.0.0.1:65536', '127.0.0.1:http', '127.0.0.1:8016/'],
     ...['::1:8016', '[127.0.0.1]:8016', 'agent.example.com:8016', 'http://127.0.0.1:8016', '/run/cg/agent.sock'],
-  ])('refuses %j, and says what it takes', (text) => {
+  ])('rejects %j and lists the accepted forms', (text) => {
     expect(() => listenAddressFrom(text, true)).toThrow(
-      '--listen takes 127.0.0.1:8016, [::1]:8016 or unix:/run/cg/agent.sock, not ',
+      '--listen must look like 127.0.0.1:8016, [::1]:8016 or unix:/run/cg/agent.sock, not ',
     );
   });
 
-  it('refuses a socket without a path, and one whose path the system would cut off', () => {
-    expect(() => listenAddressFrom('unix:', false)).toThrow('takes the path of a socket');
+  it('rejects a socket path that is empty or that the system would truncate', () => {
+    expect(() => listenAddressFrom('unix:', false)).toThrow('needs a socket path');
     expect(() => listenAddressFrom(`unix:/run/${'é'.repeat(52)}`, false)).toThrow('at most 10');
   });
 });

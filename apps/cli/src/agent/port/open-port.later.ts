@@ -15,43 +15,44 @@ import { listenAtSocket } from './socket-file';
 import { answerUnreadable } from './unreadable';
 
 export interface PortSettings {
-  /** `127.0.0.1:8016`, `[::1]:8016` or `unix:/run/cg/agent.sock`. With port 0 the system chooses one. */
+  /** `127.0.0.1:8016`, `[::1]:8016` or `unix:/run/cg/agent.sock`. Port 0 picks a free port. */
   readonly listen: string;
-  /** Whether an address that other machines reach is allowed. Whoever reaches it reads everything, without a key. */
+  /** Allows a non-loopback address. Anyone who can reach it can read all configs without authentication. */
   readonly allowRemote: boolean;
 }
 
 export interface OpenPort {
-  /** As `listen` in the settings, with the port that it has. */
+  /** The `listen` setting, with the actual port. */
   readonly address: string;
-  /** Resolves when all requests are answered. */
+  /** Resolves once all requests have completed. */
   close(): Promise<void>;
 }
 
 const limits = {
   ...{ maxHeaderSize: 16_384, headersTimeout: 10_000, requestTimeout: 10_000 },
-  // Java keeps idle connections for 20 minutes. If the agent closed one while a flag is asked for, the service would get
-  // the default in its code, because providers do not ask again.
+  // Java keeps idle connections for 20 minutes. If the agent closed one just as a flag is requested, the service would
+  // fall back to its hard-coded default, because providers do not retry.
   keepAliveTimeout: 30 * 60_000,
 };
 const mostConnections = 1_000;
 const mostBodyBytes = 262_144;
 const lastAnswersMs = 1_000;
 
-/** Serves the values to programs on this machine. */
+/** Serves the configs over HTTP to local programs. */
 export async function openPort({ listen, allowRemote }: PortSettings, values: AgentValues): Promise<OpenPort> {
   const address = listenAddressFrom(listen, allowRemote);
-  // No web page reaches a Unix socket, and other machines may know this one by any name.
+  // Check the Host header only on loopback: web pages cannot reach a Unix socket, and remote clients may use any host
+  // name.
   const onLoopback = 'host' in address && isLoopback(address.host);
-  // `refuseWebPages` says what is wrong with a request without a Host.
+  // `rejectWebPages` gives a better error for a missing Host header.
   const server = createServer({ ...limits, keepAlive: true, requireHostHeader: false }, (request, response) => {
-    // A client that leaves before it has everything changes nothing here.
+    // Ignore clients that disconnect before the response is complete.
     respond(request, response, values, onLoopback).catch(() => response.destroy());
   });
   server.maxConnections = mostConnections;
   answerUnreadable(server);
   const listening = await listenAt(server, address);
-  // A connection that the system cannot accept, for lack of memory or files, must not end the agent.
+  // A failed accept (out of memory or file descriptors) must not crash the agent.
   server.on('error', () => undefined);
   return { address: addressText(listening), close: () => close(server) };
 }
@@ -65,9 +66,9 @@ async function listenAt(server: Server, address: ListenAddress): Promise<ListenA
     await once(server.listen(address.port, address.host), 'listening');
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    const hint = code === 'EADDRINUSE' ? ' Does another agent run?' : '';
+    const hint = code === 'EADDRINUSE' ? ' Is another agent running?' : '';
     const reason = reasonOf(error as NodeJS.ErrnoException);
-    stop('failed', `The agent cannot listen at ${addressText(address)}: ${reason}.${hint}`);
+    stop('failed', `Cannot listen on ${addressText(address)}: ${reason}.${hint}`);
   }
   return { host: address.host, port: (server.address() as AddressInfo).port };
 }
@@ -93,10 +94,10 @@ async function respond(
 
 function refuseMethod(method: 'GET' | 'POST'): never {
   const allowed = method === 'GET' ? 'GET, HEAD' : method;
-  throw new RefusedRequest(405, 'method-not-allowed', `This path takes ${allowed}.`, { Allow: allowed });
+  throw new RefusedRequest(405, 'method-not-allowed', `This path only allows ${allowed}.`, { Allow: allowed });
 }
 
-/** Reads the context of an evaluation. It changes nothing, but what is no JSON is a mistake of the caller. */
+/** Reads the evaluation context. It does not affect the result, but invalid JSON is still a client error. */
 async function requireJson(request: IncomingMessage): Promise<void> {
   const chunks: Buffer[] = [];
   let bytes = 0;
@@ -104,21 +105,21 @@ async function requireJson(request: IncomingMessage): Promise<void> {
     bytes += chunk.length;
     if (bytes <= mostBodyBytes) chunks.push(chunk);
   }
-  // Providers show the reason only with status 400.
+  // Providers only show the reason for status code 400.
   if (bytes > mostBodyBytes)
-    throw new RefusedRequest(400, 'payload-too-large', `The context has more than ${mostBodyBytes} bytes.`);
+    throw new RefusedRequest(400, 'payload-too-large', `The context is larger than ${mostBodyBytes} bytes.`);
   if (bytes === 0) return;
   try {
     JSON.parse(Buffer.concat(chunks).toString());
   } catch (error) {
-    throw new RefusedRequest(400, 'malformed-json', `The body is no JSON: ${(error as Error).message}`);
+    throw new RefusedRequest(400, 'malformed-json', `The request body is not valid JSON: ${(error as Error).message}`);
   }
 }
 
 async function close(server: Server): Promise<void> {
   const closed = once(server, 'close');
   server.close();
-  // Some connections have sent nothing yet, or not all.
+  // Force-close connections that have not sent a complete request.
   const ending = setTimeout(() => server.closeAllConnections(), lastAnswersMs);
   await closed;
   clearTimeout(ending);

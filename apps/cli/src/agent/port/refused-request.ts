@@ -1,6 +1,6 @@
 import type { Answer } from './answer';
 
-/** Kinds of errors, named as those of a node. */
+/** Problem codes. They match the server's. */
 export type PortProblem =
   | 'config-not-found'
   | 'forbidden'
@@ -15,7 +15,7 @@ export type PortProblem =
   | 'route-not-found'
   | 'secrets-key-missing';
 
-/** A request that gets an error instead of a value. */
+/** An error that is sent to the client as an HTTP response. */
 export class RefusedRequest extends Error {
   constructor(
     readonly status: number,
@@ -27,7 +27,7 @@ export class RefusedRequest extends Error {
   }
 }
 
-/** An error as RFC 9457 describes it. */
+/** Formats an error as RFC 9457 problem details. */
 export const problemAnswer = ({ status, code, message, headers }: RefusedRequest): Answer => ({
   ...{ status, headers, type: 'application/problem+json' },
   body: JSON.stringify({ status, code, detail: message }),

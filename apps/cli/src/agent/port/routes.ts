@@ -11,7 +11,7 @@ interface Route {
 
 const flagsPath = '/ofrep/v1/evaluate/flags';
 
-/** Refuses a path where nothing is. */
+/** Throws a 404 error for an unknown path. */
 export function routeTo(path: string): Route {
   const key = behind('/configs/', path);
   const flag = behind(`${flagsPath}/`, path);
@@ -23,14 +23,16 @@ export function routeTo(path: string): Route {
   throw new RefusedRequest(
     404,
     'route-not-found',
-    `Nothing is at this path. The agent has /configs, /configs/KEY, /health and ${flagsPath}/FLAG.`,
+    `Path not found. The agent serves /configs, /configs/KEY, /health and ${flagsPath}/FLAG.`,
   );
 }
 
-/** The answer to a request that failed, in the form that the caller of this path reads. */
+/** Formats an error as OFREP or as problem details, depending on the path. */
 export function failureAnswer(path: string, error: unknown): Answer {
   const refused =
-    error instanceof RefusedRequest ? error : new RefusedRequest(500, 'internal-error', `It failed: ${String(error)}`);
+    error instanceof RefusedRequest
+      ? error
+      : new RefusedRequest(500, 'internal-error', `Internal error: ${String(error)}`);
   if (!path.startsWith('/ofrep/')) return problemAnswer(refused);
   const flag = behind(`${flagsPath}/`, path);
   return flagProblemAnswer(flag && (tryToDecode(flag) ?? flag), refused);
@@ -42,7 +44,7 @@ const behind = (start: string, path: string): string | undefined =>
 function decoded(text: string): string {
   const found = tryToDecode(text);
   if (found !== undefined) return found;
-  throw new RefusedRequest(400, 'malformed-request', `${text}: a percent sign in a path is written %25.`);
+  throw new RefusedRequest(400, 'malformed-request', `Invalid path ${text}: encode a percent sign in the path as %25.`);
 }
 
 function tryToDecode(text: string): string | undefined {

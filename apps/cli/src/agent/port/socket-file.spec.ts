@@ -10,7 +10,7 @@ import { checkAgent } from './check-agent.later';
 import type { OpenPort } from './open-port.later';
 import { openPort } from './open-port.later';
 
-describe('the socket of the agent', () => {
+describe('agent Unix socket', () => {
   const folder = mkdtempSync(join(tmpdir(), 'agent-socket-'));
   const path = join(folder, 'agent.sock');
   const listen = `unix:${path}`;
@@ -27,7 +27,7 @@ describe('the socket of the agent', () => {
   });
   afterAll(() => rmSync(folder, { recursive: true }));
 
-  it('is only for its user, answers whatever name is asked for, and goes with the agent', async () => {
+  it('is private to its user, accepts any Host, and is removed on close', async () => {
     const port = await open();
     expect(port.address).toBe(listen);
     expect((statSync(path).mode & 0o777).toString(8)).toBe('600');
@@ -38,14 +38,14 @@ describe('the socket of the agent', () => {
     expect(existsSync(path)).toBe(false);
   });
 
-  it('leaves the permissions of other files as they are', async () => {
+  it('restores the umask', async () => {
     const mask = process.umask();
     await open();
     expect(process.umask()).toBe(mask);
   });
 
-  it('replaces that of an agent that was killed', async () => {
-    // A server removes its socket when it ends, but not behind another name.
+  it('replaces the stale socket of a killed agent', async () => {
+    // A server unlinks its socket on close, so move it aside to simulate a crash.
     const killed = createServer().listen(path);
     await once(killed, 'listening');
     renameSync(path, `${path}.kept`);
@@ -56,21 +56,21 @@ describe('the socket of the agent', () => {
     expect(JSON.parse(await checkAgent(listen))).toMatchObject({ source: 'live' });
   });
 
-  it('takes none from an agent that runs', async () => {
+  it('does not take over the socket of a running agent', async () => {
     await open();
-    await expect(open()).rejects.toThrow(`Another agent listens at ${path} already.`);
+    await expect(open()).rejects.toThrow(`Another agent is already listening on ${path}.`);
     expect(JSON.parse(await checkAgent(listen))).toMatchObject({ source: 'live' });
   });
 
-  it('replaces no file that is something else', async () => {
+  it('does not replace a file that is not a socket', async () => {
     writeFileSync(path, 'kept');
-    await expect(open()).rejects.toThrow(`${path} is there already, and is no socket.`);
+    await expect(open()).rejects.toThrow(`${path} already exists and is not a socket.`);
     expect(readFileSync(path, 'utf8')).toBe('kept');
   });
 
-  it('says why it cannot be made', async () => {
+  it('reports why the socket cannot be created', async () => {
     await expect(open(`unix:${folder}/missing/agent.sock`)).rejects.toThrow(
-      `The agent cannot listen at ${folder}/missing/agent.sock: `,
+      `Cannot listen on ${folder}/missing/agent.sock: `,
     );
   });
 });

@@ -7,8 +7,8 @@ import { stop } from '../../command-line/stopped';
 import { reasonOf } from '../../files/system-error';
 
 /**
- * Listens at a Unix socket that only this user can open. The socket that a killed agent has left is replaced, that of a
- * running one is not.
+ * Listens on a Unix socket that only this user can open. Replaces a stale socket left by a killed agent, but not one
+ * that is in use.
  */
 export async function listenAtSocket(server: Server, path: string): Promise<void> {
   try {
@@ -18,14 +18,14 @@ export async function listenAtSocket(server: Server, path: string): Promise<void
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === undefined) throw error;
-    stop('failed', `The agent cannot listen at ${path}: ${reasonOf(error as NodeJS.ErrnoException)}.`);
+    stop('failed', `Cannot listen on ${path}: ${reasonOf(error as NodeJS.ErrnoException)}.`);
   }
   refuseSecond(path);
 }
 
-/** False if there is something at this path. */
+/** Returns false if the path already exists. */
 async function listenPrivately(server: Server, path: string): Promise<boolean> {
-  // The socket is made before `listen` returns, so that it never has other permissions.
+  // `listen` creates the socket synchronously, so the umask ensures that it never has wider permissions.
   const before = process.umask(0o177);
   try {
     server.listen(path);
@@ -43,21 +43,20 @@ async function listenPrivately(server: Server, path: string): Promise<boolean> {
 
 async function removeDead(path: string): Promise<void> {
   const found = statOf(path);
-  if (found && !found.isSocket()) stop('failed', `${path} is there already, and is no socket. Name another path.`);
+  if (found && !found.isSocket()) stop('failed', `${path} already exists and is not a socket. Choose another path.`);
   if (await answers(path)) refuseSecond(path);
-  // Another agent may have done the same meanwhile, and its socket has to stay.
+  // Another agent may have replaced the socket in the meantime. Do not remove that one.
   if (found && isSame(found, statOf(path))) unlinkSync(path);
 }
 
-const refuseSecond = (path: string): never => stop('failed', `Another agent listens at ${path} already.`);
+const refuseSecond = (path: string): never => stop('failed', `Another agent is already listening on ${path}.`);
 
 const statOf = (path: string): Stats | undefined => lstatSync(path, { throwIfNoEntry: false });
 
-/** The number of a removed file may be given to the next one. */
+/** Compares ctime too, because inode numbers are reused. */
 const isSame = (one: Stats, other: Stats | undefined): boolean =>
   one.ino === other?.ino && one.ctimeMs === other.ctimeMs;
 
-/** Whether a process listens at the socket. */
 async function answers(path: string): Promise<boolean> {
   const socket = connect(path);
   try {

@@ -4,21 +4,24 @@ import { shellCode } from '../../command-line/signals';
 import { ProcessTree } from '../../programs/process-tree';
 import type { Action } from './reloads';
 
-/** The end of the output that gets into the log. */
+/** How much of the end of the output is logged. */
 const mostCharacters = 2_000;
-/** Between the request to end and the kill. */
+/** The time between SIGTERM and SIGKILL. */
 const graceMs = 5_000;
-/** The output of an ended command arrives within this time. */
+/** How long to wait for remaining output after the command has exited. */
 const lastOutputMs = 500;
 
 interface CommandOptions {
-  /** False for a change that the service has read at its start. */
+  /** Returns false if the service started after the change and has therefore already read it. */
   readonly isNeeded?: (changedAt: number) => boolean;
   /** How long the command may continue once the agent is stopping. */
   readonly farewellMs?: number;
 }
 
-/** Runs a command in the shell. If it is cut short, all that it has started is stopped; otherwise that is left running. */
+/**
+ * Runs a shell command. If the command is terminated, all processes that it started are stopped too; otherwise they are
+ * left running.
+ */
 export class CommandAction implements Action {
   constructor(
     private readonly command: string,
@@ -28,7 +31,7 @@ export class CommandAction implements Action {
 
   async run(changedAt: number, signal: AbortSignal): Promise<string> {
     const { isNeeded = () => true, farewellMs = 10_000 } = this.options;
-    if (!isNeeded(changedAt)) return `The service has started since the change, so it needs no ${this.command}.`;
+    if (!isNeeded(changedAt)) return `Skipped ${this.command}: the service started after the change.`;
     const tree = new ProcessTree('/bin/sh', ['-c', this.command], {
       env: process.env,
       stdio: ['ignore', 'pipe', 'pipe'],
@@ -44,30 +47,30 @@ export class CommandAction implements Action {
         const isRunning = tree.child.exitCode === null && tree.child.signalCode === null;
         if (isRunning) cutShort ??= { why, stopped: tree.stop({ timeoutMs: graceMs }) };
       }, ms);
-    const timers = [stopAfter(this.timeoutMs, 'it took too long')];
+    const timers = [stopAfter(this.timeoutMs, 'it timed out')];
     const hurry = (): void => void timers.push(stopAfter(farewellMs, 'the agent is stopping'));
     signal.addEventListener('abort', hurry);
     try {
       const code = await endOf(tree.child);
       await cutShort?.stopped;
-      const said = output.trim() === '' ? '' : ` It said: ${output.trim()}`;
-      if (cutShort) throw new Error(`${this.command}: ended, because ${cutShort.why}.${said}`);
+      const said = output.trim() === '' ? '' : ` Output: ${output.trim()}`;
+      if (cutShort) throw new Error(`${this.command}: terminated because ${cutShort.why}.${said}`);
       if (code !== 0) throw new Error(`${this.command}: failed with exit code ${code}.${said}`);
       return `${this.command}: exit code 0.${said}`;
     } finally {
       for (const timer of timers) clearTimeout(timer);
       signal.removeEventListener('abort', hurry);
-      // What the command has left running may go on writing.
+      // Background processes of the command may keep writing. They must not keep the agent alive.
       for (const stream of streams) stream?.unref();
       await tree.release();
     }
   }
 }
 
-/** Not `close`: a server that the command has started keeps its output open. */
+/** Waits for `exit` rather than only `close`, because a server started by the command keeps the output pipes open. */
 function endOf(child: ChildProcess): Promise<number> {
   return new Promise((resolve, reject) => {
-    child.once('error', (error) => reject(new Error(`/bin/sh cannot be run: ${error.message}.`)));
+    child.once('error', (error) => reject(new Error(`Cannot run /bin/sh: ${error.message}.`)));
     child.once('exit', (code, signal) => {
       const done = (): void => resolve(shellCode(code, signal));
       child.once('close', done);

@@ -12,14 +12,14 @@ interface Entry extends FoundProcess {
   readonly names: readonly [shown: string, program: string, script: string];
 }
 
-/** Linux shows at most so many characters of the name of a process. */
+/** Linux truncates process names to this length. */
 const longestName = 15;
-/** It counts time in hundredths of a second there, whatever the kernel's own tick is. */
+/** /proc reports times in hundredths of a second, regardless of the kernel's tick rate. */
 const tickMs = 10;
 
 /**
- * The processes of this name, as `ps` shows it or as their command line begins. Of those that started each other only the
- * first: the master of nginx passes a signal on, and a worker of some other server would die of it.
+ * Finds processes by their `ps` name or the start of their command line. Omits matches whose parent also matches: the
+ * nginx master forwards signals itself, and the workers of some other servers would be killed by them.
  */
 export async function findProcesses(name: string, folder = '/proc'): Promise<readonly FoundProcess[]> {
   const now = await sinceBootMs(folder);
@@ -33,13 +33,19 @@ export async function findProcesses(name: string, folder = '/proc'): Promise<rea
 
 const interpreters = /^(?:python|ruby|perl|php|node|bash|dash|sh)[\d.]*$/;
 
-/** A script is the second word of its command line. Behind other programs that is what they work on. */
+/**
+ * For an interpreter, the first argument is the script. For other programs it is only an input file, so it does not
+ * match.
+ */
 const isCalled = ({ names: [shown, program, script] }: Entry, name: string): boolean =>
   name === shown ||
   name === program ||
   (name === script && (shown === name.slice(0, longestName) || interpreters.test(program)));
 
-/** Containers may show an uptime of their own, and the clock of the process leaves out the sleep of a laptop. */
+/**
+ * Uses the larger of two clocks: containers may report their own uptime, and the monotonic clock excludes time spent
+ * suspended.
+ */
 async function sinceBootMs(folder: string): Promise<number> {
   const uptime = await readFile(join(folder, 'uptime'), 'utf8').catch(() => '0');
   return Math.max(Number(uptime.split(' ')[0]) * 1_000, Number(process.hrtime.bigint()) / 1e6);
@@ -51,11 +57,11 @@ async function entryOf(folder: string, pid: number, now: number): Promise<Entry 
     const [stat, commandLine] = await Promise.all(
       ['stat', 'cmdline'].map((name) => readFile(join(folder, name), 'utf8')),
     );
-    // The name of the program stands in brackets and may hold anything; the others follow it.
+    // The process name is in parentheses and may contain any character. The other fields follow it.
     const [begin, end] = [stat!.indexOf('(') + 1, stat!.lastIndexOf(')')];
     const fields = stat!.slice(end + 2).split(' ');
     const [state, parent, startedAt] = [fields[0], Number(fields[1]), Number(fields[19]) * tickMs];
-    // A zombie takes no signals.
+    // Zombies cannot receive signals.
     if (state === 'Z') return undefined;
     const [program = '', script = ''] = commandLine!.split('\0');
     return {
@@ -65,6 +71,6 @@ async function entryOf(folder: string, pid: number, now: number): Promise<Entry 
       names: [stat!.slice(begin, end), basename(program), basename(script)],
     };
   } catch {
-    return undefined; // ended in between
+    return undefined; // exited in the meantime
   }
 }

@@ -20,8 +20,8 @@ afterAll(() => {
 });
 const { signal } = end;
 
-describe('reloads', () => {
-  /** An action whose end the test decides. */
+describe('Reloads', () => {
+  /** An action that the test completes manually. */
   class Decided implements Action {
     readonly runs: ((reason?: string) => void)[] = [];
 
@@ -32,7 +32,7 @@ describe('reloads', () => {
     }
   }
 
-  it('happen once for what came together, again for what came meanwhile, and again until all have worked', async () => {
+  it('batches changes, reruns for changes made during a run, and retries failed actions', async () => {
     const [one, other] = [new Decided(), new Decided()];
     const logged: string[] = [];
     const log = new AgentLog('text', (line) => void logged.push(line.replace(/^\S+ /, '').trimEnd()));
@@ -47,48 +47,48 @@ describe('reloads', () => {
     one.runs[0]?.();
     await eventually('the second action', () => other.runs.length === 1);
     other.runs[0]?.('It failed.');
-    await eventually('the change that came meanwhile', () => one.runs.length === 2);
+    await eventually('the run for the later change', () => one.runs.length === 2);
     expect([reloads.isDone(2), reloads.isDone()]).toEqual([false, false]);
     one.runs[1]?.();
     await eventually('the second action again', () => other.runs.length === 2);
     other.runs[1]?.('It failed again.');
     await eventually('the third attempt', () => other.runs.length === 3);
-    // What has worked is not repeated.
+    // Actions that succeeded are not repeated.
     expect(one.runs).toHaveLength(2);
     other.runs[2]?.();
     await eventually('all is done', () => reloads.isDone());
     expect(done).toEqual([3]);
     expect(logged).toEqual([
       'Done.',
-      expect.stringMatching(/^warning: It failed\. Trying again in /),
+      expect.stringMatching(/^warning: It failed\. Retrying in /),
       'Done.',
-      expect.stringMatching(/^warning: It failed again\. Trying again in /),
+      expect.stringMatching(/^warning: It failed again\. Retrying in /),
       'Done.',
     ]);
   });
 });
 
-describe('a command after a change', () => {
+describe('CommandAction', () => {
   const run = (command: string, timeoutMs = 60_000): Promise<string> =>
     new CommandAction(command, timeoutMs).run(0, signal);
 
-  it('tells its exit code and output', async () => {
+  it('reports the exit code and output', async () => {
     expect(await run('echo fine; echo "not all" >&2')).toBe(
-      'echo fine; echo "not all" >&2: exit code 0. It said: fine\nnot all',
+      'echo fine; echo "not all" >&2: exit code 0. Output: fine\nnot all',
     );
-    await expect(run('echo broken; exit 7')).rejects.toThrow('failed with exit code 7. It said: broken');
+    await expect(run('echo broken; exit 7')).rejects.toThrow('failed with exit code 7. Output: broken');
     await expect(run('no-such-program')).rejects.toThrow('failed with exit code 127.');
   });
 
-  it('is ended with all that it has started when it takes too long', async () => {
+  it('terminates the command and its children on timeout', async () => {
     const marker = join(folder, 'pid');
     const command = `sh -c 'echo $$ > ${marker}; trap "" TERM; while :; do sleep 0.05; done' & sleep 600`;
-    await expect(run(command, 300)).rejects.toThrow('ended, because it took too long.');
+    await expect(run(command, 300)).rejects.toThrow('terminated because it timed out.');
     const pid = Number(readFileSync(marker, 'utf8'));
-    await eventually('its child is gone', async () => !(await findAlive(pid)));
+    await eventually('the child has exited', async () => !(await findAlive(pid)));
   });
 
-  it('does not wait for a server that it has started', async () => {
+  it('does not wait for a server that the command started', async () => {
     const began = performance.now();
     const marker = join(folder, 'server');
     await run(`sleep 300 & echo $! > ${marker}`);
@@ -100,11 +100,11 @@ describe('a command after a change', () => {
     (await findProcesses('sh')).concat(await findProcesses('sleep')).some((one) => one.pid === pid);
 });
 
-describe('a signal after a change', () => {
+describe('SignalAction', () => {
   const children: ChildProcess[] = [];
   afterEach(() => children.splice(0).forEach((child) => child.kill('SIGKILL')));
 
-  /** A program of a name that nothing else on this machine has, and what it has heard. */
+  /** Starts a program with a unique name, and captures its output. */
   async function aProgram(
     name: string,
     begin = 'trap "echo HUP" HUP',
@@ -119,18 +119,18 @@ describe('a signal after a change', () => {
     return { pid: child.pid ?? 0, heard: () => heard };
   }
 
-  itUnless(withoutProc, 'reaches all processes of the name, but none that has started since', async () => {
+  itUnless(withoutProc, 'signals all matching processes, except those started after the change', async () => {
     const name = `cg-${process.pid.toString(36)}-a`;
     const action = new SignalAction({ signal: 'SIGHUP', process: name });
-    await expect(action.run(performance.now())).rejects.toThrow(`There is no process called ${name}`);
+    await expect(action.run(performance.now())).rejects.toThrow(`Cannot send SIGHUP: no process is named ${name}`);
     const before = performance.now();
     const [one, other] = [await aProgram(name), await aProgram(name)];
-    expect(await action.run(before - 10_000)).toContain('so it needs no SIGHUP');
+    expect(await action.run(before - 10_000)).toContain('so SIGHUP is not needed');
     expect(await action.run(performance.now())).toMatch(/^Sent SIGHUP to /);
-    await eventually('both have heard it', () => [one, other].every(({ heard }) => heard() === 'ready\nHUP\n'));
+    await eventually('both have received it', () => [one, other].every(({ heard }) => heard() === 'ready\nHUP\n'));
   });
 
-  itUnless(withoutProc, 'waits until the process does not die of it', async () => {
+  itUnless(withoutProc, 'does not send the signal until the process has a handler for it', async () => {
     const name = `cg-${process.pid.toString(36)}-b`;
     const { heard } = await aProgram(
       name,
@@ -138,15 +138,15 @@ describe('a signal after a change', () => {
     );
     const action = new SignalAction({ signal: 'SIGHUP', process: name });
     await expect(action.run(performance.now())).rejects.toThrow(
-      'does not wait for SIGHUP, and would end because of it.',
+      'has no handler for SIGHUP, so the signal would kill it.',
     );
     writeFileSync(join(folder, 'go'), '');
-    await eventually('it goes on', () => heard().includes('on\n'));
+    await eventually('the handler is installed', () => heard().includes('on\n'));
     await action.run(performance.now());
-    await eventually('it has heard it', () => heard().includes('HUP'));
+    await eventually('the signal is received', () => heard().includes('HUP'));
   });
 
-  it('goes to the first of those that started each other, also by the beginning of a long name', async () => {
+  it('matches only the topmost process of a tree, and matches truncated names', async () => {
     const proc = join(folder, 'proc');
     const add = (pid: number, parent: number, name: string, command: string, state = 'S'): void => {
       mkdirSync(join(proc, String(pid)), { recursive: true });

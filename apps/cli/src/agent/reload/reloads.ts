@@ -2,29 +2,29 @@ import type { AgentLog } from '../agent-log';
 import { Bell } from '../bell';
 import { GrowingPauses, pause, seconds } from '../pauses';
 
-/** What has to happen after a change: a signal, a command, or a new start of the service. */
+/** A reaction to a change: sending a signal, running a command or restarting the service. */
 export interface Action {
   /**
-   * `changedAt`: when the last change was in place, by `performance.now()`. Who has started since needs nothing. Resolves with
-   * what was done, for the log; rejects with a reason.
+   * `changedAt` is the `performance.now()` time at which the last change was written; processes started after it need
+   * no reload. Resolves with a log message, or rejects with the reason for the failure.
    */
   run(changedAt: number, signal: AbortSignal): Promise<string>;
 }
 
 export interface ReloadParts {
   readonly log: AgentLog;
-  /** The longest random pause before the actions. */
+  /** The maximum random delay before the actions run. */
   readonly spreadMs: number;
   readonly random: () => number;
-  /** Called when all actions have worked for everything up to this number, which `due` gave. */
+  /** Called once all actions have succeeded for every change up to this sequence number. */
   readonly onDone: (number: number) => Promise<void>;
 }
 
 const [firstPauseMs, mostPauseMs] = [1_000, 300_000];
 
 /**
- * Runs the actions after changes: once for those that come together, one action after the other, and again until they have
- * worked. Changes that come meanwhile wait for the next run.
+ * Runs the actions one at a time after a batch of changes, and retries them until they succeed. Changes that arrive
+ * during a run are handled by the next one.
  */
 export class Reloads {
   readonly #bell = new Bell();
@@ -33,7 +33,7 @@ export class Reloads {
   #newest = 0;
   #done = 0;
   #changedAt = 0;
-  /** The newest for which the random pause was made. */
+  /** The latest change for which the random delay has already been applied. */
   #spread = 0;
 
   constructor(
@@ -43,17 +43,17 @@ export class Reloads {
     this.#pauses = new GrowingPauses(firstPauseMs, mostPauseMs, parts.random);
   }
 
-  /** The number of the newest change. */
+  /** The sequence number of the latest change. */
   get newest(): number {
     return this.#newest;
   }
 
-  /** Whether everything up to this number has worked. */
+  /** Whether the reloads for all changes up to this number have succeeded. */
   isDone(number = this.#newest): boolean {
     return this.actions.length === 0 || this.#done >= number;
   }
 
-  /** Call this when a change is in place. */
+  /** Schedules a reload. Call this once a change has been written. */
   due(): void {
     this.#newest += 1;
     this.#changedAt = performance.now();
@@ -68,7 +68,7 @@ export class Reloads {
     }
   }
 
-  /** Resolves with the pause before the next attempt. */
+  /** Resolves with the delay before the next attempt. */
   async #once(signal: AbortSignal): Promise<number> {
     if (this.#spread < this.#newest) await pause(this.parts.spreadMs * this.parts.random(), signal);
     if (signal.aborted) return Infinity;
@@ -86,7 +86,7 @@ export class Reloads {
         }
     if (reasons.length > 0) {
       const pauseMs = this.#pauses.next();
-      for (const reason of reasons) this.parts.log.warn(`${reason} Trying again in ${seconds(pauseMs)}.`);
+      for (const reason of reasons) this.parts.log.warn(`${reason} Retrying in ${seconds(pauseMs)}.`);
       return pauseMs;
     }
     this.#pauses.reset();

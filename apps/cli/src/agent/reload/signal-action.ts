@@ -3,36 +3,36 @@ import type { SignalSettings } from '../settings/agent-settings';
 import { findProcesses } from './processes';
 import type { Action } from './reloads';
 
-/** The precision of the start time of a process. */
+/** The precision of process start times. */
 const marginMs = 20;
 
-/** Whoever sends one of the others may want to end a process. */
+/** These are only sent to processes that handle them. Any other signal may be meant to terminate the process. */
 const forReloads: readonly NodeJS.Signals[] = ['SIGHUP', 'SIGUSR1', 'SIGUSR2'];
 
 export class NoSuchProcess extends Error {}
 
-/** Sends a signal to the processes of a name. */
+/** Sends a signal to all processes with a given name. */
 export class SignalAction implements Action {
   constructor(private readonly settings: SignalSettings) {}
 
   async run(changedAt: number): Promise<string> {
     const { signal, process: name } = this.settings;
-    // Taken first, so that a slow search makes no process seem younger than the change.
+    // Measured before the search, so that a slow search cannot make a process look younger than the change.
     const sinceMs = performance.now() - changedAt;
     const found = await findProcesses(name);
-    if (found.length === 0) throw new NoSuchProcess(`There is no process called ${name} that could get ${signal}.`);
-    // Whoever has started since the change has read the new files. Some would die of a signal so early.
+    if (found.length === 0) throw new NoSuchProcess(`Cannot send ${signal}: no process is named ${name}.`);
+    // A process that started after the change has read the new files, and a signal so early could kill it.
     const older = found.filter(({ ageMs }) => ageMs >= sinceMs - marginMs);
     const late: number[] = [];
     for (const { pid } of older)
       if (!forReloads.includes(signal) || handlesSignal(pid, signal)) send(pid, this.settings);
       else late.push(pid);
     if (late.length > 0)
-      throw new Error(`${name} (${late.join(', ')}) does not wait for ${signal}, and would end because of it.`);
+      throw new Error(`${name} (${late.join(', ')}) has no handler for ${signal}, so the signal would kill it.`);
     const pids = (older.length > 0 ? older : found).map(({ pid }) => pid).join(', ');
     return older.length > 0
       ? `Sent ${signal} to ${name} (${pids}).`
-      : `${name} (${pids}) has started since the change, so it needs no ${signal}.`;
+      : `${name} (${pids}) started after the change, so ${signal} is not needed.`;
   }
 }
 
@@ -41,9 +41,12 @@ function send(pid: number, { signal, process: name }: SignalSettings): void {
     process.kill(pid, signal);
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    if (code === 'ESRCH') return; // ended in between
-    throw new Error(`${name} (${pid}) cannot get ${signal}: the agent may not signal processes of that user.`, {
-      cause: error,
-    });
+    if (code === 'ESRCH') return; // exited in the meantime
+    throw new Error(
+      `Cannot send ${signal} to ${name} (${pid}): the agent is not permitted to signal that user's processes.`,
+      {
+        cause: error,
+      },
+    );
   }
 }

@@ -1,128 +1,137 @@
-/** One option in its three forms. The file has the name of the member. */
+/**
+ * An option that can be set by flag, environment variable or config file. Its key in `agentOptions` is its name in the
+ * file.
+ */
 export interface AgentOption {
   readonly flag: string;
   readonly variable: string;
   readonly help: string;
-  /** Whether the flag can be given several times. The variable and the file may have several values too. */
+  /** Whether the flag can be repeated. The variable and the file then accept several values too. */
   readonly isList?: true;
 }
 
-/** All options, in the order in which `cg agent --help` shows them. */
+/** All options, in the order of `cg agent --help`. */
 export const agentOptions = {
   url: {
     flag: '--url <urls>',
     variable: 'CG_URL',
-    help: 'the nodes, with commas between them, or a balancer in front of them',
+    help: 'Comma-separated node URLs, or the URL of a load balancer',
   },
   apiKeyFile: {
     flag: '--api-key-file <file>',
     variable: 'CG_AGENT_API_KEY_FILE',
-    help: 'has the API key of the project. Read again when the key is refused',
+    help: "File with the project's API key, read again if the key is rejected",
   },
-  app: { flag: '--app <name>', variable: 'CG_AGENT_APP', help: 'the name of the service' },
+  app: { flag: '--app <name>', variable: 'CG_AGENT_APP', help: 'Name of the service' },
   instance: {
     flag: '--instance <name>',
     variable: 'CG_AGENT_INSTANCE',
-    help: 'tells the instances of the service apart; by default the name of the host',
+    help: 'Name of this instance of the service; defaults to the host name',
   },
   keys: {
     flag: '--keys <keys>',
     variable: 'CG_AGENT_KEYS',
-    help: 'only these configs, with commas between them; by default the whole project',
+    help: 'Comma-separated config keys to watch; defaults to the whole project',
   },
   cacheDir: {
     flag: '--cache-dir <folder>',
     variable: 'CG_AGENT_CACHE_DIR',
-    help: 'keeps the values for a start without any node',
+    help: 'Directory for cached values, used at startup if no node is reachable',
   },
   write: {
     flag: '--write <key=path>',
     variable: 'CG_AGENT_WRITE',
-    help: 'write a config to a file: .json, .yaml, .env or .properties. May be repeated',
+    help: 'Write a config to a .json, .yaml, .env or .properties file; repeatable',
     isList: true,
   },
   writeDir: {
     flag: '--write-dir <folder>',
     variable: 'CG_AGENT_WRITE_DIR',
-    help: 'write files that change together: those of --write without a folder, or every config as KEY.json',
+    help:
+      'Directory whose files are updated atomically. It holds the --write files given as bare names, or else every ' +
+      'config as KEY.json',
   },
   mode: {
     flag: '--mode <mode>',
     variable: 'CG_AGENT_MODE',
-    help: 'the permissions of the files; by default 0600, for their owner only',
+    help: 'Permissions of the written files; defaults to 0600',
   },
   signal: {
     flag: '--signal <signal:process>',
     variable: 'CG_AGENT_SIGNAL',
-    help: 'after a change, send a signal to the processes of this name: HUP:nginx. May be repeated',
+    help: 'After a change, signal the processes with this name, such as HUP:nginx; repeatable',
     isList: true,
   },
   reload: {
     flag: '--reload <command>',
     variable: 'CG_AGENT_RELOAD',
-    help: 'after a change, run a command in the shell. May be repeated',
+    help: 'After a change, run a shell command; repeatable',
     isList: true,
   },
   reloadTimeout: {
     flag: '--reload-timeout <duration>',
     variable: 'CG_AGENT_RELOAD_TIMEOUT',
-    help: 'end a command that takes longer; by default 60s',
+    help: 'Timeout for each --reload command; defaults to 60s',
   },
   spread: {
     flag: '--spread <duration>',
     variable: 'CG_AGENT_SPREAD',
-    help: 'the longest random pause before a signal, command or restart, so that not all instances do it at once; by default 5s',
+    help: 'Maximum random delay before a signal, reload or restart, to stagger instances; defaults to 5s',
   },
   restart: {
     flag: '--restart',
     variable: 'CG_AGENT_RESTART',
-    help: 'give COMMAND the configs as variables, and start it anew after a change',
+    help: 'Pass the configs to COMMAND as environment variables, and restart it after a change',
   },
   safeEnv: {
     flag: '--safe-env',
     variable: 'CG_AGENT_SAFE_ENV',
-    help: 'leave variables that control how programs start, such as PATH, out of the environment and .env files',
+    help: 'Omit variables that control how programs start, such as PATH, from the environment and .env files',
   },
   stopTimeout: {
     flag: '--stop-timeout <duration>',
     variable: 'CG_AGENT_STOP_TIMEOUT',
-    help: 'the time between SIGTERM and SIGKILL for COMMAND; by default 30s, and unlimited when the agent itself is stopped',
+    help: 'Time between SIGTERM and SIGKILL for COMMAND; defaults to 30s, or no limit when the agent itself is stopped',
   },
   listen: {
     flag: '--listen <address>',
     variable: 'CG_AGENT_LISTEN',
-    help: 'answer programs on this machine, and OpenFeature: 127.0.0.1:8016, [::1]:8016 or unix:/run/cg/agent.sock',
+    help: 'Serve configs over HTTP and OFREP (OpenFeature) on 127.0.0.1:8016, [::1]:8016 or unix:/run/cg/agent.sock',
   },
   allowRemote: {
     flag: '--allow-remote',
     variable: 'CG_AGENT_ALLOW_REMOTE',
-    help: 'listen at any address. Whoever reaches it reads all values, without a key',
+    help: 'Allow a non-loopback --listen address. Anyone who can reach it can read all configs without authentication',
   },
   once: {
     flag: '--once',
     variable: 'CG_AGENT_ONCE',
-    help: 'write the files, run --signal and --reload if they have changed, and exit',
+    help: 'Write the files, run --signal and --reload if they changed, and exit',
   },
   wait: {
     flag: '--wait <duration>',
     variable: 'CG_AGENT_WAIT',
-    help: 'how long --once waits for the nodes; by default 30s',
+    help: 'How long --once waits for a node; defaults to 30s',
   },
-  ca: { flag: '--ca <file>', variable: 'CG_CA', help: 'an authority to trust, as PEM' },
-  cert: { flag: '--cert <file>', variable: 'CG_CERT', help: 'the certificate of the agent, as PEM' },
-  certKey: { flag: '--cert-key <file>', variable: 'CG_CERT_KEY', help: 'the key of that certificate, as PEM' },
+  ca: { flag: '--ca <file>', variable: 'CG_CA', help: 'CA certificate to trust, in PEM format' },
+  cert: { flag: '--cert <file>', variable: 'CG_CERT', help: 'Client certificate, in PEM format' },
+  certKey: {
+    flag: '--cert-key <file>',
+    variable: 'CG_CERT_KEY',
+    help: 'Private key of the client certificate, in PEM format',
+  },
   log: {
     flag: '--log <format>',
     variable: 'CG_AGENT_LOG',
-    help: 'text or json: one line for each thing that happened',
+    help: 'Log format: text or json',
   },
 } as const satisfies Readonly<Record<string, AgentOption>>;
 
 export type OptionName = keyof typeof agentOptions;
 
-/** The file with all of these, and with `projects`. */
+/** The config file accepts all of the options above, plus `projects`. */
 export const fileOption: AgentOption = {
   flag: '--config <file>',
   variable: 'CG_AGENT_CONFIG',
-  help: 'a YAML file with these options; flags and variables count more',
+  help: 'YAML file with these options. Flags and environment variables take precedence',
 };

@@ -5,23 +5,23 @@ import type { PortSettings } from '../port/open-port.later';
 export interface ProjectSettings {
   readonly urls: readonly string[];
   readonly apiKeyFile: string;
-  /** Only these configs; undefined for the whole project. */
+  /** The configs to watch, or undefined for the whole project. */
   readonly keys: readonly string[] | undefined;
 }
 
-/** A file that has a config. */
+/** A file that a config is written to. */
 export interface FileSettings {
   readonly key: string;
   readonly path: string;
   readonly format: OutputFormat;
-  /** Set for a .env file that leaves out unsafe variables. */
+  /** Set for a .env file that omits unsafe variables. */
   readonly safeEnv?: true;
 }
 
-/** A folder whose files change together. The paths are names in it. */
+/** A directory whose files change atomically. The paths in `files` are relative to it. */
 export interface FolderSettings {
   readonly path: string;
-  /** Undefined: every config there is, as KEY.json. */
+  /** If undefined, every config is written as KEY.json. */
   readonly files: readonly FileSettings[] | undefined;
 }
 
@@ -30,7 +30,7 @@ export interface SignalSettings {
   readonly process: string;
 }
 
-/** What the agent does, whoever said it: flags, variables and the file have become the same. */
+/** The agent's settings, merged from flags, environment variables and the config file. */
 export interface AgentSettings {
   readonly projects: readonly ProjectSettings[];
   readonly app: string;
@@ -42,18 +42,18 @@ export interface AgentSettings {
   readonly mode: number;
   readonly signals: readonly SignalSettings[];
   readonly commands: readonly string[];
-  /** The longest random pause between a change and what follows it. */
+  /** The maximum random delay between a change and the reload. */
   readonly spreadMs: number;
-  /** A command that takes longer is ended. */
+  /** A reload command is terminated after this time. */
   readonly reloadTimeoutMs: number;
-  /** Where the agent answers requests; undefined for nowhere. */
+  /** The agent's HTTP server, or undefined if it is disabled. */
   readonly port: PortSettings | undefined;
   readonly once: boolean;
-  /** How long `once` waits for the nodes. */
+  /** How long `once` waits for a node. */
   readonly waitMs: number;
   /** The service that the agent starts, with its arguments. */
   readonly service: readonly string[] | undefined;
-  /** Whether the service gets the configs as variables, and starts anew when they change. */
+  /** Whether the service gets the configs as environment variables and is restarted when they change. */
   readonly restart: boolean;
   /** Whether variables that control how programs start are left out of the environment and of .env files. */
   readonly safeEnv: boolean;

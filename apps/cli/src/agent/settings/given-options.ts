@@ -6,7 +6,7 @@ export type Flags = Readonly<Record<string, string | boolean | readonly string[]
 
 export const flagOf = ({ flag }: Pick<AgentOption, 'flag'>): string => flag.replace(/ .*/, '');
 
-/** A flag counts more than a variable, and that more than the file. */
+/** Merges the options. Precedence: flags, then environment variables, then the config file. */
 export async function givenOptions(flags: Flags, variables: NodeJS.ProcessEnv): Promise<GivenOptions> {
   const file = flags['config'] ?? (variables[fileOption.variable] || undefined);
   const given: Record<string, GivenOption> =

@@ -17,7 +17,7 @@ import { refuse } from './given';
 import type { Flags } from './given-options';
 import { givenOptions } from './given-options';
 
-/** Checks everything that was given. Whatever is wrong ends the command, with its place and what is accepted. */
+/** Parses and validates all options. An invalid one fails the command with its source and the expected form. */
 export async function parseSettings(
   flags: Flags,
   variables: NodeJS.ProcessEnv,
@@ -31,7 +31,7 @@ export async function parseSettings(
   const named = files.filter(isInFolder);
   const settings: AgentSettings = {
     projects: projectsIn(given),
-    app: textIn(given.app) ?? stop('failed', 'Say which service the configs are for: --app NAME'),
+    app: textIn(given.app) ?? stop('failed', 'Specify the name of the service with --app NAME'),
     instance: textIn(given.instance),
     cacheDir: pathIn(given.cacheDir),
     tls: { ...pem('ca', given.ca), ...pem('cert', given.cert), ...pem('key', given.certKey) },
@@ -39,7 +39,7 @@ export async function parseSettings(
     folder: folder === undefined ? undefined : { path: resolve(folder), files: named.length > 0 ? named : undefined },
     mode: modeIn(given.mode) ?? 0o600,
     signals: listIn(given.signal).map((text) => signalFrom(text, given.signal)),
-    commands: given.reload ? textsIn(given.reload, 'a command, or a list of them') : [],
+    commands: given.reload ? textsIn(given.reload, 'a command or a list of commands') : [],
     spreadMs: durationIn(given.spread) ?? 5_000,
     reloadTimeoutMs: durationIn(given.reloadTimeout) ?? 60_000,
     port: portIn(given),
@@ -55,55 +55,50 @@ export async function parseSettings(
   return settings;
 }
 
-/** Each of these alone is right, but not together. */
+/** Rejects combinations of options that are each valid on their own. */
 function refuseUseless(settings: AgentSettings): void {
   const { projects, files, folder, signals, commands, port, once, service, restart } = settings;
   const writes = files.length > 0 || folder !== undefined;
-  if (once && service) stop('failed', '--once writes the files and ends, so it takes no COMMAND.');
-  if (once && !writes) stop('failed', '--once writes files: say which, with --write KEY=PATH or --write-dir FOLDER.');
+  if (once && service) stop('failed', '--once exits after writing the files, so it cannot be used with COMMAND.');
+  if (once && !writes) stop('failed', '--once requires --write KEY=PATH or --write-dir FOLDER.');
   const followed = projects.flatMap(({ keys }) => keys ?? []);
   const strange = [...files, ...(folder?.files ?? [])].find(({ key }) => !followed.includes(key));
   if (strange && projects.every(({ keys }) => keys))
-    stop(
-      'failed',
-      `${strange.path} cannot have ${strange.key}, because only ${followed.join(', ')} is followed (keys).`,
-    );
-  // The same file may serve both runs.
-  if (restart && !service && !once) stop('failed', '--restart needs a command behind --, which it starts anew.');
+    stop('failed', `Cannot write ${strange.key} to ${strange.path}: --keys only includes ${followed.join(', ')}.`);
+  // Allow --restart with --once, so that one config file can serve both an init run and the main run.
+  if (restart && !service && !once) stop('failed', '--restart requires a command after --.');
   if (signals.length + commands.length > 0 && !writes)
-    stop('failed', '--signal and --reload follow a change of files: say which, with --write KEY=PATH.');
+    stop('failed', '--signal and --reload run when a file changes, so they require --write KEY=PATH.');
   if (!writes && !service && !port)
-    stop(
-      'failed',
-      'Say what to do with the configs: --write KEY=PATH, --write-dir FOLDER, --listen ADDRESS, or -- COMMAND.',
-    );
+    stop('failed', 'Nothing to do. Specify --write KEY=PATH, --write-dir FOLDER, --listen ADDRESS or -- COMMAND.');
 }
 
 function projectsIn(given: GivenOptions): readonly ProjectSettings[] {
   const { projects, url, apiKeyFile, keys } = given;
   if (!projects) return [projectFrom(url, apiKeyFile, keys)];
   const lone = apiKeyFile ?? keys;
-  if (lone) stop('failed', `${lone.place} belongs into each of the projects, because there are projects.`);
+  if (lone) stop('failed', `${lone.place} must be set for each project when projects is used.`);
   return (projects.value as readonly JsonValue[]).map((_, n) => {
     const of = (name: string): GivenOption | undefined => given[`projects/${n}/${name}`];
-    return projectFrom(of('url') ?? url, of('apiKeyFile'), of('keys'), `${projects.place}: number ${n + 1}`);
+    return projectFrom(of('url') ?? url, of('apiKeyFile'), of('keys'), `${projects.place}: entry ${n + 1}`);
   });
 }
 
 function projectFrom(url?: GivenOption, apiKeyFile?: GivenOption, keys?: GivenOption, place?: string): ProjectSettings {
   const where = place === undefined ? '' : `${place}: `;
-  if (!url) return stop('failed', `${where}Say where the nodes are: --url https://cg-1.example.com`);
+  if (!url) return stop('failed', `${where}Specify the server with --url https://cg-1.example.com`);
   const urls = listIn(url);
   const wrong = urls.find((text) => !URL.canParse(text) || !/^https?:$/.test(new URL(text).protocol));
   if (wrong !== undefined || urls.length === 0)
-    refuse({ ...url, value: wrong ?? '' }, 'addresses such as https://cg-1.example.com:8080');
+    refuse({ ...url, value: wrong ?? '' }, 'a URL such as https://cg-1.example.com:8080');
   const file = pathIn(apiKeyFile);
   if (!apiKeyFile || file === undefined)
-    return stop('failed', `${where}Say which file has the API key of the project: --api-key-file FILE`);
-  // A secret must not get into the log.
-  if (/^(?:cfg_|cgt_)/.test(file)) stop('failed', `${apiKeyFile.place} takes the path of a file with the API key.`);
+    return stop('failed', `${where}Specify the file with the project's API key with --api-key-file FILE`);
+  // Do not echo the value, which is a secret.
+  if (/^(?:cfg_|cgt_)/.test(file))
+    stop('failed', `${apiKeyFile.place} must be the path of a file, not the API key itself.`);
   const wrongKey = listIn(keys).find((text) => !isKey(text));
-  if (keys && wrongKey !== undefined) refuse({ ...keys, value: wrongKey }, 'keys of configs');
+  if (keys && wrongKey !== undefined) refuse({ ...keys, value: wrongKey }, 'a list of config keys');
   return { urls, apiKeyFile: resolve(file), keys: keys && listIn(keys) };
 }
 
@@ -121,7 +116,7 @@ function filesIn(given: GivenOption | undefined): readonly FileSettings[] {
   });
   const paths = files.map(({ path }) => resolve(path));
   const double = files.find(({ path }, n) => paths.indexOf(resolve(path)) < n);
-  if (double) stop('failed', `${given.place} has ${double.path} twice: a file has one config.`);
+  if (double) stop('failed', `${given.place} lists ${double.path} twice. Each file can hold only one config.`);
   return files;
 }
 
@@ -131,7 +126,7 @@ function signalFrom(text: string, given: GivenOption | undefined): SignalSetting
   const [, name = '', process = ''] = /^(?:SIG)?([A-Z0-9]+):([^/]+)$/.exec(text) ?? [];
   const signal = `SIG${name}`;
   if (Object.hasOwn(constants.signals, signal)) return { signal: signal as NodeJS.Signals, process };
-  return refuse({ place: given?.place ?? '', value: text }, 'a signal and the name of a process, such as HUP:nginx');
+  return refuse({ place: given?.place ?? '', value: text }, 'a signal and a process name, such as HUP:nginx');
 }
 
 function pem(name: 'ca' | 'cert' | 'key', given: GivenOption | undefined): AgentSettings['tls'] {
@@ -140,7 +135,7 @@ function pem(name: 'ca' | 'cert' | 'key', given: GivenOption | undefined): Agent
   try {
     return { [name]: readFileSync(path, 'utf8') };
   } catch (error) {
-    return stop('failed', `${given?.place}: ${path} cannot be read: ${reasonOf(error as Error)}.`);
+    return stop('failed', `${given?.place}: cannot read ${path}: ${reasonOf(error as Error)}.`);
   }
 }
 
@@ -151,7 +146,7 @@ function portIn({ listen: given, allowRemote: allowed }: GivenOptions): PortSett
   return listen === undefined ? undefined : { listen, allowRemote };
 }
 
-/** The address of the agent that `--check` asks. */
+/** Returns the address that `--check` connects to. */
 export async function checkedAddress(flags: Flags, variables: NodeJS.ProcessEnv): Promise<string> {
   const { listen } = await givenOptions(flags, variables);
   return textIn(listen) ?? '127.0.0.1:8016';
@@ -160,7 +155,7 @@ export async function checkedAddress(flags: Flags, variables: NodeJS.ProcessEnv)
 function modeIn(given: GivenOption | undefined): number | undefined {
   const text = textIn(given);
   if (!given || text === undefined) return undefined;
-  return /^0?[0-7]{3}$/.test(text) ? parseInt(text, 8) : refuse(given, 'permissions such as 0640');
+  return /^0?[0-7]{3}$/.test(text) ? parseInt(text, 8) : refuse(given, 'an octal mode such as 0640');
 }
 
 function durationIn(given: GivenOption | undefined): number | undefined {
@@ -184,12 +179,12 @@ function oneOf<Name extends string>(given: GivenOption | undefined, names: reado
   return names.find((name) => name === text) ?? refuse(given, names.join(' or '));
 }
 
-/** A single value as text; undefined for others. */
+/** Converts a scalar to a string. Returns undefined for null, arrays and objects. */
 const textOf = (value: JsonValue): string | undefined =>
   typeof value === 'string' ? value : value === null || typeof value === 'object' ? undefined : jsonText(value);
 
 function textIn(given: GivenOption | undefined): string | undefined {
-  return given && (textOf(given.value) || refuse(given, 'a text'));
+  return given && (textOf(given.value) || refuse(given, 'a string'));
 }
 
 const pathIn = (given: GivenOption | undefined): string | undefined => {
@@ -197,13 +192,13 @@ const pathIn = (given: GivenOption | undefined): string | undefined => {
   return path === undefined ? undefined : fromHome(path);
 };
 
-/** Shells leave a `~` as it is behind most equal signs, and a folder of this name would be a trap. */
+/** Expands `~`. Shells usually do not expand it after an equals sign, and a directory named `~` would be dangerous. */
 const fromHome = (path: string): string => path.replace(/^~(?=\/)/, homedir());
 
-/** Several texts: a list, or one text with commas. */
+/** Accepts a list or a comma-separated string. */
 const listIn = (given: GivenOption | undefined): readonly string[] =>
   given
-    ? textsIn(given, 'a text, or a list of texts').flatMap((text) => text.split(',').map((part) => part.trim()))
+    ? textsIn(given, 'a string or a list of strings').flatMap((text) => text.split(',').map((part) => part.trim()))
     : [];
 
 function textsIn(given: GivenOption, accepted: string): readonly string[] {

@@ -15,8 +15,8 @@ function inFile(text: string, flags: Flags = {}, variables: NodeJS.ProcessEnv = 
   return parseSettings({ config, ...flags }, variables, undefined);
 }
 
-describe('the settings of the agent', () => {
-  it('are the same by flags, by variables and in a file', async () => {
+describe('parseSettings', () => {
+  it('gives the same result for flags, environment variables and a config file', async () => {
     const flags = { ...good, keys: 'app,mail', signal: ['HUP:nginx'], spread: '2s', mode: '0640', reload: ['a, b'] };
     const byFlags = await parseSettings(flags, {}, undefined);
     expect(byFlags).toMatchObject({
@@ -48,7 +48,7 @@ mode: "0640"
     });
   });
 
-  it('name several projects in a file, each with its key', async () => {
+  it('accepts several projects in a config file, each with its own API key', async () => {
     const text = `app: shop
 url: [http://127.0.0.1:1, http://127.0.0.1:2]
 writeDir: /etc/shop
@@ -70,42 +70,42 @@ projects:
   });
 
   it.each<[Flags, string]>([
-    [{ url: undefined }, 'Say where the nodes are: --url https://cg-1.example.com'],
-    [{ url: 'cg-1:8080' }, '--url takes addresses such as https://cg-1.example.com:8080, not "cg-1:8080".'],
-    [{ apiKeyFile: undefined }, 'Say which file has the API key of the project: --api-key-file FILE'],
-    [{ app: undefined }, 'Say which service the configs are for: --app NAME'],
+    [{ url: undefined }, 'Specify the server with --url https://cg-1.example.com'],
+    [{ url: 'cg-1:8080' }, '--url must be a URL such as https://cg-1.example.com:8080, not "cg-1:8080".'],
+    [{ apiKeyFile: undefined }, "Specify the file with the project's API key with --api-key-file FILE"],
+    [{ app: undefined }, 'Specify the name of the service with --app NAME'],
     [
       { write: ['app'] },
-      '--write takes KEY=PATH, with a path that ends in .json, .yaml, .yml, .env, .properties, not "app".',
+      '--write must be KEY=PATH, with a path that ends in .json, .yaml, .yml, .env, .properties, not "app".',
     ],
     [{ write: ['app=/etc/app.ini'] }, '.env, .properties, not "app=/etc/app.ini".'],
-    [{ write: ['a=/x.json', 'b=/x.json'] }, '--write has /x.json twice: a file has one config.'],
-    [{ mode: 'rw' }, '--mode takes permissions such as 0640, not "rw".'],
-    [
-      { signal: ['HUB:nginx'] },
-      '--signal takes a signal and the name of a process, such as HUP:nginx, not "HUB:nginx".',
-    ],
-    [{ spread: '5' }, '--spread takes a duration, such as 500ms, 60s or 5m, not "5".'],
-    [{ log: 'xml' }, '--log takes text or json, not "xml".'],
-    [{ keys: 'a b' }, '--keys takes keys of configs, not "a b".'],
+    [{ write: ['a=/x.json', 'b=/x.json'] }, '--write lists /x.json twice. Each file can hold only one config.'],
+    [{ mode: 'rw' }, '--mode must be an octal mode such as 0640, not "rw".'],
+    [{ signal: ['HUB:nginx'] }, '--signal must be a signal and a process name, such as HUP:nginx, not "HUB:nginx".'],
+    [{ spread: '5' }, '--spread must be a duration, such as 500ms, 60s or 5m, not "5".'],
+    [{ log: 'xml' }, '--log must be text or json, not "xml".'],
+    [{ keys: 'a b' }, '--keys must be a list of config keys, not "a b".'],
     [
       { write: undefined },
-      'Say what to do with the configs: --write KEY=PATH, --write-dir FOLDER, --listen ADDRESS, or -- COMMAND.',
+      'Nothing to do. Specify --write KEY=PATH, --write-dir FOLDER, --listen ADDRESS or -- COMMAND.',
     ],
     [
       { write: undefined, reload: ['x'] },
-      '--signal and --reload follow a change of files: say which, with --write KEY=PATH.',
+      '--signal and --reload run when a file changes, so they require --write KEY=PATH.',
     ],
-    [{ listen: '8016' }, '--listen takes 127.0.0.1:8016, [::1]:8016 or unix:/run/cg/agent.sock, not "8016".'],
-    [{ listen: '0.0.0.0:8016' }, '--listen: whoever reaches 0.0.0.0:8016 could read all values, without a key.'],
-    [{ keys: 'mail' }, '/etc/shop/app.json cannot have app, because only mail is followed (keys).'],
-    [{ restart: true }, '--restart needs a command behind --, which it starts anew.'],
-    [{ ca: '/no/such.pem' }, '--ca: /no/such.pem cannot be read: no such file or directory.'],
-  ])('%j: say what is accepted', async (wrong, message) => {
+    [{ listen: '8016' }, '--listen must look like 127.0.0.1:8016, [::1]:8016 or unix:/run/cg/agent.sock, not "8016".'],
+    [
+      { listen: '0.0.0.0:8016' },
+      '--listen: anyone who can reach 0.0.0.0:8016 could read all configs without authentication.',
+    ],
+    [{ keys: 'mail' }, 'Cannot write app to /etc/shop/app.json: --keys only includes mail.'],
+    [{ restart: true }, '--restart requires a command after --.'],
+    [{ ca: '/no/such.pem' }, '--ca: cannot read /no/such.pem: no such file or directory.'],
+  ])('rejects %j with a helpful message', async (wrong, message) => {
     await expect(parseSettings({ ...good, ...wrong }, {}, undefined)).rejects.toThrow(message);
   });
 
-  it('take several files with commas, and paths in the home folder, which shells leave as they are', async () => {
+  it('accepts comma-separated files and expands ~ in paths', async () => {
     const given = { ...good, write: ['app=~/app.json,mail=/etc/mail.env'], cacheDir: '~/cache' };
     expect(await parseSettings(given, {}, undefined)).toMatchObject({
       files: [{ path: join(homedir(), 'app.json') }, { path: '/etc/mail.env' }],
@@ -113,33 +113,39 @@ projects:
     });
   });
 
-  it('do not show an API key that stands where its file belongs', async () => {
+  it('does not print an API key that was passed instead of a path', async () => {
     await expect(parseSettings({ ...good, apiKeyFile: 'cfg_secret' }, {}, undefined)).rejects.toThrow(
-      new Error('--api-key-file takes the path of a file with the API key.'),
+      new Error('--api-key-file must be the path of a file, not the API key itself.'),
     );
   });
 
   it.each([
-    ['app: shop\nwirte:\n  a: b\n', ':2: wirte is no option. There are url, apiKeyFile, app, '],
-    ['app: shop\nprojects:\n  - key: x\n', ':3: key is no option. There are url, apiKeyFile, keys.'],
-    ['app: shop\nprojects: []\n', ':2: projects takes a list of projects, each with its apiKeyFile, not [].'],
-    ['app: shop\nurl: http://a\nprojects: [{}]\n', ':3: projects: number 1: Say which file has the API key'],
-    ['apiKeyFile: /k\napp: shop\nurl: http://a\nprojects: [{apiKeyFile: /l}]\n', ':1: apiKeyFile belongs into each'],
+    ['app: shop\nwirte:\n  a: b\n', ':2: unknown option wirte. Valid options: url, apiKeyFile, app, '],
+    ['app: shop\nprojects:\n  - key: x\n', ':3: unknown option key. Valid options: url, apiKeyFile, keys.'],
+    ['app: shop\nprojects: []\n', ':2: projects must be a list of projects, each with an apiKeyFile, not [].'],
+    [
+      'app: shop\nurl: http://a\nprojects: [{}]\n',
+      ":3: projects: entry 1: Specify the file with the project's API key",
+    ],
+    [
+      'apiKeyFile: /k\napp: shop\nurl: http://a\nprojects: [{apiKeyFile: /l}]\n',
+      ':1: apiKeyFile must be set for each project',
+    ],
     ['app: [shop\n', ':'],
-    ['- 1\n', ' has no options. It takes lines such as "app: checkout".'],
-    ['app: shop\nonce: maybe\nurl: http://a\napiKeyFile: /k\n', ':2: once takes true or false, not "maybe".'],
-  ])('in a file, %j: name the line', async (text, message) => {
+    ['- 1\n', ' must contain a mapping of options, such as "app: checkout".'],
+    ['app: shop\nonce: maybe\nurl: http://a\napiKeyFile: /k\n', ':2: once must be true or false, not "maybe".'],
+  ])('reports the line of the error in the config file %j', async (text, message) => {
     await expect((async () => inFile(text))()).rejects.toThrow(config + message);
   });
 
-  it('of a running agent also serve the run before it', async () => {
+  it('accepts the config file of a long-running agent with --once', async () => {
     const text = 'url: http://a\napiKeyFile: /k\napp: shop\nwriteDir: /etc/shop\nreload: x\nrestart: true\n';
     expect(await inFile(text, { once: true })).toMatchObject({ once: true, restart: true });
   });
 
-  it('say that the file is not there', async () => {
+  it('reports a missing config file', async () => {
     await expect(parseSettings({ config: '/no/agent.yaml' }, {}, undefined)).rejects.toThrow(
-      '/no/agent.yaml cannot be read: no such file or directory.',
+      'Cannot read /no/agent.yaml: no such file or directory.',
     );
   });
 });

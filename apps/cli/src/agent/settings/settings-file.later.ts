@@ -12,7 +12,7 @@ import { refuse } from './given';
 
 const ofProject: readonly OptionName[] = ['url', 'apiKeyFile', 'keys'];
 
-/** The members of the file. `projects` is a list of objects, whose members are `projects/0/url` and so on. */
+/** Reads the options in the config file. The entries of `projects` are flattened to `projects/0/url` and so on. */
 export function membersOf(path: string): GivenOptions {
   const { text, value } = readSettings(path);
   const place = (tokens: readonly string[]): string => `${path}:${yamlFile.lineOf(text, tokens)}: ${tokens.at(-1)}`;
@@ -20,7 +20,11 @@ export function membersOf(path: string): GivenOptions {
   const collect = (members: JsonObject, names: readonly string[], above: readonly string[]): void => {
     for (const [name, member] of Object.entries(members)) {
       const tokens = [...above, name];
-      if (!names.includes(name)) stop('failed', `${place(tokens)} is no option. There are ${names.join(', ')}.`);
+      if (!names.includes(name))
+        stop(
+          'failed',
+          `${path}:${yamlFile.lineOf(text, tokens)}: unknown option ${name}. Valid options: ${names.join(', ')}.`,
+        );
       given[tokens.join('/')] = { value: member, place: place(tokens) };
     }
   };
@@ -28,7 +32,7 @@ export function membersOf(path: string): GivenOptions {
   const { projects } = given;
   if (!projects) return given;
   if (!Array.isArray(projects.value) || projects.value.length === 0)
-    refuse(projects, 'a list of projects, each with its apiKeyFile');
+    refuse(projects, 'a list of projects, each with an apiKeyFile');
   for (const [n, project] of (projects.value as readonly JsonValue[]).entries()) {
     if (!isJsonObject(project))
       refuse({ ...projects, value: project }, `a list of projects, each with ${ofProject.join(', ')}`);
@@ -42,7 +46,7 @@ function readSettings(path: string): { readonly text: string; readonly value: Js
   try {
     text = readFileSync(path, 'utf8').replace(/^\ufeff/, '');
   } catch (error) {
-    return stop('failed', `${path} cannot be read: ${reasonOf(error as Error)}.`);
+    return stop('failed', `Cannot read ${path}: ${reasonOf(error as Error)}.`);
   }
   try {
     const value = yamlFile.read(text);
@@ -51,5 +55,5 @@ function readSettings(path: string): { readonly text: string; readonly value: Js
     if (!(error instanceof Mistake)) throw error;
     stop('failed', `${path}${error.line === undefined ? '' : `:${error.line}`}: ${error.message}`);
   }
-  return stop('failed', `${path} has no options. It takes lines such as "app: checkout".`);
+  return stop('failed', `${path} must contain a mapping of options, such as "app: checkout".`);
 }
