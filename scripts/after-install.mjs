@@ -1,11 +1,11 @@
-// Run by npm when it has installed the packages of this folder. Silent where there is no git or no checkout (an image, an archive).
+// Runs after `npm install`. Does nothing without git or outside a checkout, as in an image or an archive.
 import { execFileSync } from 'node:child_process';
 import { existsSync, realpathSync } from 'node:fs';
 
 const { npm_config_cache: cache } = process.env;
 
-// For `npm install git+https://...` npm clones into its cache, installs there and packs, without the script `prepack`.
-// This script does it in place of `prepare`, of which npm would warn everybody who installs the package.
+// For `npm install git+https://...`, npm clones into its cache, installs and packs without running `prepack`. Build
+// here rather than in `prepare`, because npm warns everyone who installs a package that has a `prepare` script.
 if (cache && existsSync(cache) && process.cwd().startsWith(realpathSync(cache)))
   await (await import('./build.mjs')).buildAll();
 else {
@@ -13,10 +13,13 @@ else {
   await buildWhatTakesLong();
 }
 
-/** The first start would wait for it. The tools are left out of an installation for production, which comes built. */
+/**
+ * Builds the console now, so that the first start does not wait for it. Production installs are prebuilt and lack the
+ * tools.
+ */
 async function buildWhatTakesLong() {
   if (!existsSync('apps/console') || !existsSync('node_modules/vite')) return;
-  // What is wrong with it is told by `npm run build`.
+  // `npm run build` reports any error.
   await (await import('./build-console.mjs')).buildConsole().catch(() => undefined);
 }
 
@@ -24,6 +27,6 @@ function letGitFindTheHooks() {
   try {
     if (existsSync('.git')) execFileSync('git', ['config', 'core.hooksPath', '.githooks'], { stdio: 'ignore' });
   } catch {
-    // No git, or a checkout that belongs to somebody else: commits are not made here.
+    // Git is missing or the checkout belongs to another user, so no commits are made here.
   }
 }

@@ -1,5 +1,5 @@
-// The web console. Like the server's files, what is there is always whole: its files have the hash of what they hold in their
-// names, and the page that names them is replaced last. It says from which sources it was made.
+// Builds the web console. As with the server, the output is always consistent: asset names contain their content hash,
+// and index.html is replaced last. It records the hash of the sources that it was built from.
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs';
 import { appendFileSync } from 'node:fs';
@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url';
 const root = fileURLToPath(new URL('..', import.meta.url));
 const [sources, out] = [join(root, 'apps/console'), join(root, 'dist/console')];
 
-/** Gives whether anything was built. Without the sources, as in the package, there is nothing to do. */
+/** Returns whether anything was built. Does nothing without the sources, as in the published package. */
 export async function buildConsole() {
   if (!existsSync(join(sources, 'index.html'))) return false;
   const mark = `<!-- Built from ${hashOfSources()} -->\n`;
@@ -17,7 +17,7 @@ export async function buildConsole() {
   mkdirSync(join(out, 'assets'), { recursive: true });
   const draft = mkdtempSync(join(out, 'draft-'));
   try {
-    // Whoever builds for tests gets the same pages: with any other value React brings its checks for developers.
+    // Test builds must produce the same output. With any other value, React includes its development checks.
     process.env.NODE_ENV = 'production';
     const { build } = await import('vite');
     const options = { outDir: draft, emptyOutDir: false };
@@ -45,7 +45,7 @@ function hashOfSources() {
   return hash.digest('hex');
 }
 
-/** Builds that run beside this one, and those that were killed: none writes for longer than some minutes. */
+/** No build runs this long, so an older staging directory belongs to a killed build, not a concurrent one. */
 const aWhileMs = 10 * 60_000;
 
 function removeLeftovers(made) {

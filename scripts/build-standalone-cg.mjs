@@ -1,6 +1,7 @@
-// `npm run build:standalone`: cg as one file that needs no Node, for Linux with glibc, on x64 and arm64. Node's single executable
-// applications make it: the bundle of cg becomes a note in the program `node`, which then runs it and nothing else. Each archive in
-// dist/standalone holds it with the licences, and has its checksum beside it. `-- x64` makes only that one.
+// `npm run build:standalone`: builds cg as a single executable that needs no Node, for Linux with glibc on x64 and
+// arm64. It uses Node's single executable applications, which inject the cg bundle into the `node` binary as a blob.
+// Each archive in dist/standalone includes the licences and has a checksum file. Pass `-- x64` to build only that
+// architecture.
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -10,18 +11,18 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { bundleCommandLine } from './bundle-cli.mjs';
 
-/** The image has the same major version. */
+/** The same major version as in the container image. */
 const majorVersion = 24;
-/** What removes the symbols for debuggers from programs of each architecture. */
+/** The `strip` program for each architecture. */
 const strips = { x64: 'x86_64-linux-gnu-strip', arm64: 'aarch64-linux-gnu-strip' };
-/** A text in `node`, whose end is changed to say that there is a note. */
+/** A sentinel string in `node` that is flipped to signal the presence of a blob. */
 const fuse = 'NODE_SEA_FUSE_fce680ab2cc467b6e072b8b5df1996b2';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const bundle = join(root, 'dist', 'apps', 'cli');
 const target = join(root, 'dist', 'standalone');
 
-/** What the program prints. What it says on stderr is shown only if it fails: postject complains of names that nobody needs. */
+/** Returns the program's stdout. Its stderr is shown only on failure, because postject prints harmless warnings. */
 function run(program, ...given) {
   try {
     return execFileSync(program, given, {
@@ -32,13 +33,16 @@ function run(program, ...given) {
   } catch (error) {
     if (error.code !== 'ENOENT') throw new Error(`${program} failed: ${error.stderr?.trim() || error.message}`);
     const hint = Object.values(strips).includes(program)
-      ? ` Debian has it in binutils-${program.replace(/-strip$/, '').replace('_', '-')}.`
+      ? ` On Debian, install binutils-${program.replace(/-strip$/, '').replace('_', '-')}.`
       : '';
-    throw new Error(`There is no program ${program} here.${hint}`);
+    throw new Error(`${program} was not found.${hint}`);
   }
 }
 
-/** npm gets the versions for one architecture after the other, and lists them in no order. */
+/**
+ * Finds the latest version available for all architectures: npm receives them at different times, and lists versions
+ * unsorted.
+ */
 function newestNodeOfAll() {
   const [first, ...others] = Object.keys(strips).map((architecture) =>
     [JSON.parse(run('npm', 'view', `node-linux-${architecture}@${majorVersion}`, 'version', '--json'))].flat(),
@@ -47,7 +51,10 @@ function newestNodeOfAll() {
   return common.sort((a, b) => a.localeCompare(b, 'en', { numeric: true })).at(-1);
 }
 
-/** Gives the folder with `bin/node` and its licence. npm would refuse to install a package for another machine. */
+/**
+ * Returns the directory with `bin/node` and its licence. Uses `npm pack`, because npm refuses to install a package for
+ * another architecture.
+ */
 function unpackNode(architecture, version, folder) {
   mkdirSync(folder);
   const packed = run('npm', 'pack', `node-linux-${architecture}@${version}`, '--silent', '--pack-destination', folder);
@@ -61,9 +68,9 @@ function makeNote(node, isForThisMachine, folder) {
     main: join(bundle, 'cg.js'),
     output: note,
     disableExperimentalSEAWarning: true,
-    // Compiled before the first start, which only works for the machine that does it.
+    // The code cache works only on the architecture that generates it.
     useCodeCache: isForThisMachine,
-    // NODE_OPTIONS is meant for the service beside which cg runs.
+    // Ignore NODE_OPTIONS, which is meant for the service that cg runs alongside.
     execArgvExtension: 'none',
   };
   writeFileSync(join(folder, 'settings.json'), JSON.stringify(settings));
@@ -95,9 +102,9 @@ function pack(architecture, own, folder) {
 async function build(architectures) {
   const unknown = architectures.find((each) => !(each in strips));
   if (unknown !== undefined)
-    throw new Error(`There is no build for ${unknown}, only for ${Object.keys(strips).join(' and ')}.`);
+    throw new Error(`Unsupported architecture ${unknown}. Supported: ${Object.keys(strips).join(' and ')}.`);
   if (process.platform !== 'linux' || !(process.arch in strips))
-    throw new Error(`This needs Linux on ${Object.keys(strips).join(' or ')}.`);
+    throw new Error(`This script requires Linux on ${Object.keys(strips).join(' or ')}.`);
   await bundleCommandLine();
   mkdirSync(target, { recursive: true });
   const folder = mkdtempSync(join(tmpdir(), 'standalone-cg-'));

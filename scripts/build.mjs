@@ -1,6 +1,6 @@
-// `npm run build`: compiles what has changed. `node scripts/build.mjs OUT FOLDER...` compiles other folders to another place.
-// Builds may run side by side, be killed at any moment, and run while a node starts: a compiled file depends on its own
-// source alone, names that source's hash, and is replaced in one step, so whatever is there is whole and can be loaded.
+// `npm run build` compiles what has changed. `node scripts/build.mjs OUT FOLDER...` compiles other folders into OUT.
+// Builds can run concurrently, be killed at any time, or run while a node starts: each output file depends only on its
+// own source, records that source's hash, and is replaced atomically, so the output is always loadable.
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -13,7 +13,7 @@ const root = fileURLToPath(new URL('..', import.meta.url));
 const { $schema, exclude, ...options } = JSON.parse(readFileSync(join(root, '.swcrc'), 'utf8'));
 const excluded = exclude.map((pattern) => new RegExp(pattern));
 
-/** Returns how many files were compiled; throws what the compiler says of the first one that it refuses. */
+/** Returns the number of files compiled. Throws the first compiler error. */
 export async function build(out = 'dist', folders = sourceFolders) {
   const salt = JSON.stringify([options, compilerVersion()]);
   const files = folders.flatMap((folder) => filesBelow(folder));
@@ -21,12 +21,12 @@ export async function build(out = 'dist', folders = sourceFolders) {
   const sources = files.filter(isCompiled);
   const wanted = new Set(copyTexts(out, packages));
   const stale = sources
-    .map((source) => ({ source, target: targetOf(out, source), mark: markOf(source, salt) }))
-    .filter(({ target, mark }) => !readOr(target, '').endsWith(mark));
+    .map((source) => ({ source, target: targetOf(out, source), marker: markOf(source, salt) }))
+    .filter(({ target, marker }) => !readOr(target, '').endsWith(marker));
   if (stale.length > 0) {
     const { transformFile } = await import('@swc/core');
     const isPackaged = ({ source }) => packages.some((folder) => source.startsWith(folder));
-    // First the declarations: a compiled file says that all made from its source is there.
+    // Emit declarations first: an up-to-date .js file implies that all outputs of its source exist.
     await declare(stale.filter(isPackaged));
     await Promise.all(stale.map((each) => compile(transformFile, each)));
   }
@@ -39,7 +39,7 @@ function compilerVersion() {
   try {
     return createRequire(import.meta.url)('@swc/core/package.json').version;
   } catch {
-    throw new Error('The packages of the build are not installed. Run `npm ci` first.');
+    throw new Error('The build dependencies are not installed. Run `npm ci` first.');
   }
 }
 
@@ -66,7 +66,7 @@ function readOr(path, otherwise) {
   }
 }
 
-async function compile(transformFile, { source, target, mark }) {
+async function compile(transformFile, { source, target, marker }) {
   const { code, map } = await transformFile(join(root, source), {
     ...options,
     jsc: { ...options.jsc, baseUrl: resolve(root, options.jsc.baseUrl) },
@@ -76,10 +76,10 @@ async function compile(transformFile, { source, target, mark }) {
   mkdirSync(dirname(target), { recursive: true });
   const name = target.slice(dirname(target).length + 1);
   replace(`${target}.map`, map);
-  replace(target, `${code}\n//# sourceMappingURL=${name}.map${mark}`);
+  replace(target, `${code}\n//# sourceMappingURL=${name}.map${marker}`);
 }
 
-/** What a package of its own has beside its code. Gives where that is. */
+/** Copies each published package's metadata files, and returns their paths. */
 function copyTexts(out, packages) {
   const copies = packages.flatMap((folder) => [
     ...['package.json', 'README.md'].map((name) => [folder + name, folder + name]),
@@ -95,7 +95,7 @@ function copyTexts(out, packages) {
   });
 }
 
-/** The types of a package. Each file says them by itself (`isolatedDeclarations`), so none needs another. */
+/** Emits the packages' type declarations. With `isolatedDeclarations`, each file can be processed on its own. */
 async function declare(stale) {
   if (stale.length === 0) return;
   const { default: typescript } = await import('typescript');
@@ -119,7 +119,10 @@ function replace(path, text) {
   renameSync(own, path);
 }
 
-/** What was compiled from files that are gone, and what killed builds were writing; those that run write no longer than a minute. */
+/**
+ * Removes the outputs of deleted sources, and temporary files from killed builds. A running build's temporary files are
+ * less than a minute old.
+ */
 function removeLeftovers(out, folders, wanted) {
   const aMinuteAgo = Date.now() - 60_000;
   const isLeft = (path) =>
@@ -133,10 +136,10 @@ function removeLeftovers(out, folders, wanted) {
   }
 }
 
-/** All that is shipped: the server, the libraries, the command line as one file, and the console. */
+/** Builds everything that is shipped: the server, the libraries, the CLI bundle and the console. */
 export async function buildAll() {
   await build();
-  // The tools of both are loaded only where they are.
+  // Import these builders only if their sources are present.
   if (existsSync(join(root, 'apps/cli'))) await (await import('./bundle-cli.mjs')).bundleCommandLine();
   if (existsSync(join(root, 'apps/console'))) await (await import('./build-console.mjs')).buildConsole();
 }
@@ -144,7 +147,7 @@ export async function buildAll() {
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const [out, ...folders] = process.argv.slice(2);
   await (out === undefined ? buildAll() : build(out, folders.length > 0 ? folders : undefined)).catch((error) => {
-    // What follows is where in the compiler it was found.
+    // Drop the compiler's internal backtrace.
     console.error(error.message.replace(/\n+Caused by:[^]*/, ''));
     process.exitCode = 1;
   });

@@ -1,4 +1,5 @@
-// The command line as one file without dependencies: dist/apps/cli/cg.js, beside what its package needs. `npm run build` does it.
+// Bundles the CLI into a single file without dependencies, dist/apps/cli/cg.js, alongside its package files. Run by
+// `npm run build`.
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
@@ -9,7 +10,7 @@ const source = join(root, 'apps', 'cli');
 const target = join(root, 'dist', 'apps', 'cli');
 const made = join(target, 'made-from.json');
 
-/** Makes nothing that is current. Whoever starts `cg` meanwhile finds a whole file. */
+/** Does nothing if the bundle is up to date. The file is replaced atomically, so `cg` can be run during a build. */
 export async function bundleCommandLine() {
   if (isCurrent()) return;
   const { rolldown } = await import('rolldown');
@@ -19,11 +20,11 @@ export async function bundleCommandLine() {
     platform: 'node',
     tsconfig: join(root, 'tsconfig.json'),
     resolve: {
-      // Its other build requires its files in a way that no bundler follows.
+      // Use its ESM build: bundlers cannot follow the requires in the default one.
       alias: { 'jsonc-parser': join(root, 'node_modules', 'jsonc-parser', 'lib', 'esm', 'main.js') },
     },
     logLevel: 'warn',
-    // The bundler leaves such an import for later, and where the file is used nothing else is installed.
+    // The bundler would leave an unresolved import for run time, where no other packages are installed.
     onLog(level, log, tell) {
       if (log.code === 'UNRESOLVED_IMPORT') missing.push(log.message);
       else tell(level, log);
@@ -51,8 +52,9 @@ export async function bundleCommandLine() {
 }
 
 /**
- * Each part is a function that runs when another part needs it: `cg agent`, which stays for months, loads a third of the code and of
- * Node's modules. A text with other letters than those of Latin-1 would take twice the memory.
+ * Joins the chunks into one file, each as a function that runs on first use: `cg agent`, which runs for months, loads
+ * only a third of the code and of Node's modules. Characters outside Latin-1 are escaped, because they would double the
+ * source's memory use.
  */
 function inOneFile(parts) {
   const functions = parts.map(
@@ -75,7 +77,7 @@ load(${JSON.stringify(`./${parts.find(({ isEntry }) => isEntry).fileName}`)});
   return text.replace(/[^\0-\xff]/g, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }
 
-/** Packages change with the lock file. */
+/** Inputs of every bundle. The lock file covers dependency changes. */
 const always = ['package-lock.json', 'scripts/bundle-cli.mjs', 'apps/cli/package.json', 'apps/cli/README.md'];
 
 function isCurrent() {
@@ -104,7 +106,7 @@ function replace(name, content, mode = 0o644) {
   renameSync(own, join(target, name));
 }
 
-/** The packages in the bundle ask to be named with their licences. */
+/** Collects the licences of the bundled packages, which require attribution. */
 function licencesOf(files) {
   const folders = new Set(files.map((path) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path)?.[0]).filter(Boolean));
   return [...folders]

@@ -1,6 +1,6 @@
-// `npm run cluster`: three nodes on this machine, each with its own data and its own PostgreSQL, in ./data/cluster.
-// `npm run cluster -- --database`: three replicas without data of their own, which share one PostgreSQL, in ./data/replicas.
-// What is typed here kills, stops, starts and adds nodes; see docs/operate/cluster.md.
+// `npm run cluster` runs three local nodes in ./data/cluster, each with its own data and PostgreSQL. `npm run cluster
+// -- --database` runs three stateless replicas that share one PostgreSQL, in ./data/replicas. Commands on stdin kill,
+// stop, start and add nodes; see docs/operate/cluster.md.
 import { join, relative } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as wait } from 'node:timers/promises';
@@ -14,13 +14,13 @@ const options = given();
 const founders = [1, 2, 3];
 const root = fileURLToPath(new URL('..', import.meta.url));
 const entry = join(root, 'dist', 'apps', 'server', 'src', 'main.js');
-const help = `Type
-  status     what each node says of itself
-  kill 2     end node-2 at once (kill -9)
-  stop 2     end node-2 in order
-  start 2    start node-2 again
-  start 4    start a node more${options.database ? '' : ', which joins the cluster'}
-  quit       stop all (as Ctrl-C)
+const help = `Commands:
+  status     show each node's status
+  kill 2     kill node-2 (kill -9)
+  stop 2     stop node-2 gracefully
+  start 2    restart node-2
+  start 4    add a node${options.database ? '' : ', which joins the cluster'}
+  quit       stop all nodes (same as Ctrl-C)
 `;
 
 const kind = options.database
@@ -37,7 +37,7 @@ function given() {
   }
 }
 
-/** Nodes that joined in an earlier run are started again with `start`. */
+/** Nodes that joined in an earlier run must be restarted with `start`. */
 function nodeOf(text) {
   const number = Number(/^(?:node-)?([1-9])$/.exec(text ?? '')?.[1]);
   if (Number.isNaN(number)) return undefined;
@@ -49,7 +49,7 @@ function nodeOf(text) {
 let stopping;
 function stopAll() {
   const running = [...nodes.values()].filter((node) => node.isRunning);
-  // A second Ctrl-C does not wait.
+  // A second Ctrl-C kills the nodes immediately.
   if (stopping) return running.forEach((node) => void node.end('SIGKILL'));
   console.log('stopping all nodes ...');
   stopping = Promise.all(running.map((node) => node.end('SIGTERM')))
@@ -84,7 +84,7 @@ Log in as             ${process.env.ADMIN_EMAIL ?? 'admin@example.com'} with ${p
 ${help}`);
 }
 const notReady = (status) => !status.startsWith('ready');
-const shown = (file) => (file ? relative(process.cwd(), file) : 'the file admin-password of the node that led first');
+const shown = (file) => (file ? relative(process.cwd(), file) : 'the admin-password file of the first leader');
 
 process.on('SIGINT', stopAll);
 process.on('SIGTERM', stopAll);

@@ -1,4 +1,4 @@
-// `npm run dev`: a node that is compiled and started anew whenever a source changes.
+// `npm run dev`: runs a node, and rebuilds and restarts it whenever a source file changes.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { watch } from 'node:fs';
@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { build, sourceFolders } from './build.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
-/** An editor or git writes several files one after the other. */
+/** Debounce, because editors and git write several files in a row. */
 const settleMs = 100;
 let node;
 let changed = true;

@@ -1,5 +1,5 @@
-// `npm run migration:generate -- NAME`: writes migrations/<time>-NAME.ts, with what the entities have and the migrations do not.
-// It compares them with the database at DATABASE_URL, by default with a temporary one that all migrations have made.
+// `npm run migration:generate -- NAME`: writes migrations/<time>-NAME.ts with the difference between the entities and
+// the database at DATABASE_URL. By default it uses a temporary database with all migrations applied.
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -8,11 +8,11 @@ import { join } from 'node:path';
 
 const [name] = process.argv.slice(2);
 if (!name) {
-  console.error('Name what it does: npm run migration:generate -- add-labels');
+  console.error('Give the migration a name: npm run migration:generate -- add-labels');
   process.exit(2);
 }
 const server = 'dist/apps/server/src';
-/** Returns whether it went well; otherwise it has said why, and this process fails too. */
+/** Returns whether the program succeeded. On failure it has printed the reason, and this process fails too. */
 const run = (program, args, DATABASE_URL) => {
   const env = { ...process.env, DATABASE_URL };
   const { status } = spawnSync(process.execPath, [program, ...args], { stdio: 'inherit', env });

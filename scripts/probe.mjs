@@ -1,5 +1,6 @@
-// The health check of the image, which has no curl: asks this node and ends with 0 when the answer is 200. What the answer
-// says is printed, and shown by `docker inspect` and `kubectl exec`. Usage: node scripts/probe.mjs [/health | /ready]
+// The health check for the container image, which has no curl. Exits with 0 if this node responds with 200, and prints
+// the response for `docker inspect` and `kubectl exec`.
+// Usage: node scripts/probe.mjs [/health | /ready]
 import { get } from 'node:http';
 import { get as getOverTls } from 'node:https';
 
@@ -15,11 +16,11 @@ try {
   console.log(status, text);
   process.exitCode = status === 200 ? 0 : 1;
 } catch (error) {
-  console.log(`no answer: ${error.message}`);
+  console.log(`no response: ${error.message}`);
   process.exitCode = 1;
 }
 
-/** Whom it asks is this very machine, by an address that its certificate need not name. */
+/** Skips certificate verification: this calls the local machine, at an address that the certificate may not cover. */
 function ask(url) {
   const options = { signal: AbortSignal.timeout(3_000), agent: false, rejectUnauthorized: false };
   return new Promise((resolve, reject) => {

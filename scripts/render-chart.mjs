@@ -1,6 +1,8 @@
-// Renders the chart for each set of values in helm/config-guardian/ci into helm/rendered, or of one folder into another:
-// node scripts/render-chart.mjs [into [from]]
-// Needs Go and sprig, which Debian has: apt-get install golang-go golang-github-masterminds-sprig-dev golang-gopkg-yaml.v3-dev
+// Renders the chart once for each values file in FROM (default: helm/config-guardian/ci) into INTO (default:
+// helm/rendered).
+// Usage: node scripts/render-chart.mjs [INTO [FROM]]
+// Requires Go and sprig. On Debian: apt-get install golang-go golang-github-masterminds-sprig-dev
+// golang-gopkg-yaml.v3-dev
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -14,7 +16,7 @@ const texts = (folder) =>
   Object.fromEntries(readdirSync(join(chart, folder)).map((name) => [`${folder}/${name}`, read(folder, name)]));
 const isMap = (value) => typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** As Helm does it: maps are merged, everything else is replaced. */
+/** Merges like Helm: maps are merged, and everything else is replaced. */
 function merged(base, over) {
   if (!isMap(base) || !isMap(over)) return over;
   return {
@@ -23,7 +25,7 @@ function merged(base, over) {
   };
 }
 
-/** Built once: `go run` compiles each time. */
+/** Builds the renderer once, because `go run` would compile it on every call. */
 function renderer() {
   const folder = mkdtempSync(join(tmpdir(), 'config-guardian-render-'));
   const program = join(folder, 'render');

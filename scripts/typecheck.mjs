@@ -1,5 +1,4 @@
-// `npm run typecheck`: checks the types of each part by its own rules. What was found is kept, so the next run checks only
-// what has changed.
+// `npm run typecheck`: type-checks each project with its own tsconfig, incrementally.
 import { spawnSync } from 'node:child_process';
 import './write-api-types.mjs';
 

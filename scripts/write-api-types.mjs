@@ -1,4 +1,5 @@
-// The types of the API for the console, from the committed document. Run before the types are checked; writes only what changed.
+// Generates the console's API types from the committed OpenAPI document. Runs before type checking, and writes only if
+// an input changed.
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -18,9 +19,9 @@ if (!existsSync(path(target)) || !readFileSync(path(target), 'utf8').startsWith(
   const { default: openapi, astToString } = await import('openapi-typescript');
   const { default: typescript } = await import('typescript');
   const types = await openapi(new URL(`../${document}`, import.meta.url), {
-    // Who leaves a member out gets its default.
+    // Fields with a default stay optional.
     defaultNonNullable: false,
-    // Contents of configs are kept as text: JavaScript would change their numbers.
+    // Config contents are kept as text, because JavaScript would alter their numbers.
     transform: ({ anyOf }) =>
       anyOf?.length === 5 ? typescript.factory.createTypeReferenceNode('JsonText') : undefined,
   });

@@ -1,4 +1,4 @@
-// Writes the dashboards of the chart, which docker-compose.yml mounts too, into the folder given or where they belong.
+// Writes the chart's Grafana dashboards, which docker-compose.yml also mounts, into the given folder or the chart.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { grafana } from './dashboards/grafana.mjs';

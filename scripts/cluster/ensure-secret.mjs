@@ -8,7 +8,7 @@ export const isGiven = (name) => Boolean(process.env[name] || process.env[`${nam
 export const encryptionKeyIn = (directory) =>
   isGiven('SECRETS_KEYS') ? {} : { SECRETS_KEYS_FILE: ensureSecret(directory, 'secrets-keys', 'local:') };
 
-/** A file with a secret that the first run made. */
+/** Returns the path of a secret file, generating it on the first run. */
 export function ensureSecret(directory, name, prefix = '') {
   const file = join(directory, name);
   mkdirSync(directory, { recursive: true, mode: 0o700 });

@@ -1,15 +1,15 @@
-// One node of the local cluster: a process of its own with its data, its database and its ports.
+// One node of the local cluster: a separate process with its own data, database and ports.
 import { spawn } from 'node:child_process';
 import { mkdirSync } from 'node:fs';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { eachLine, label, readable } from './log-line.mjs';
 
-/** What belongs to one node must not come from the shell for all. */
+/** Per-node variables, which must not be inherited from the shell. */
 const ownVariables = ['NODE_ID', 'PORT', 'HOST', 'DATA_DIR', 'DATABASE_URL', 'CLUSTER_PEERS', 'CLUSTER_JOIN'];
 const ownOfCluster = ['CONSENSUS', 'RAFT_LISTEN', 'RAFT_ADVERTISE', 'API_ADVERTISE', 'CLUSTER_SECRET'];
 
-/** What a node alone greets with is said once for all. */
+/** Each node's startup banner is suppressed, because the cluster prints one for all. */
 const banner = /^(Config Guardian|API docs|Data in|Log in as) {2}/;
 
 const apiPort = (number) => 8080 + number;
@@ -17,7 +17,7 @@ const apiPort = (number) => 8080 + number;
 export class LocalNode {
   #child;
 
-  /** `kind`: what all have in common, members or replicas. */
+  /** `kind` holds the settings that all nodes share, for either Raft members or replicas. */
   constructor(number, entry, kind) {
     this.number = number;
     this.url = `http://127.0.0.1:${apiPort(number)}`;
@@ -31,36 +31,36 @@ export class LocalNode {
   }
 
   start() {
-    if (this.isRunning) return this.say('runs already');
+    if (this.isRunning) return this.say('already running');
     mkdirSync(this.dataDir, { recursive: true });
     const child = spawn(process.execPath, [this.entry], {
       env: this.#environment(),
       stdio: ['ignore', 'pipe', 'pipe'],
     });
     this.#child = child;
-    this.say(`starts at ${this.url} (process ${child.pid})`);
+    this.say(`starting at ${this.url} (process ${child.pid})`);
     for (const stream of [child.stdout, child.stderr])
       eachLine(stream, (line) => banner.test(line) || this.say(readable(line)));
-    child.once('exit', (code, signal) => this.say(`has ended (${signal ?? `exit code ${code}`})`));
+    child.once('exit', (code, signal) => this.say(`exited (${signal ?? `exit code ${code}`})`));
   }
 
-  /** Resolves when it has ended. */
+  /** Resolves when the process has exited. */
   async end(signal) {
-    if (!this.isRunning) return this.say('does not run');
+    if (!this.isRunning) return this.say('not running');
     const ended = once(this.#child, 'exit');
     this.#child.kill(signal);
     await ended;
   }
 
-  /** In a line: whether it runs, whether it is ready, and what it says of itself. */
+  /** Returns a one-line status. */
   async status() {
-    if (!this.isRunning) return 'does not run';
+    if (!this.isRunning) return 'not running';
     try {
       const answer = await fetch(`${this.url}/ready`, { signal: AbortSignal.timeout(2_000) });
       const { status, checks } = await answer.json();
       return `${status === 'ok' ? 'ready' : 'not ready'}: ${checks.raft.detail}`;
     } catch {
-      return 'runs and does not answer yet';
+      return 'running, but not responding yet';
     }
   }
 

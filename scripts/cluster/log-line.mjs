@@ -1,4 +1,4 @@
-// Turns what a node prints into lines for a person: its name in its colour, and JSON log lines as sentences.
+// Formats a node's output for the terminal: a coloured name prefix, and JSON log lines as plain text.
 const colours = [36, 33, 35, 32, 34, 31];
 const levels = { 10: 'trace', 20: 'debug', 30: 'info', 40: 'warn', 50: 'error', 60: 'fatal' };
 const isColoured = process.stdout.isTTY && !process.env.NO_COLOR;
@@ -23,7 +23,7 @@ export function readable(line) {
   return level >= 40 ? paint(level >= 50 ? 31 : 33, text) : text;
 }
 
-/** Calls with each whole line of the stream. */
+/** Calls back with each complete line of the stream. */
 export function eachLine(stream, take) {
   let rest = '';
   stream.setEncoding('utf8').on('data', (text) => {

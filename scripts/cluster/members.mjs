@@ -1,4 +1,4 @@
-// What makes the nodes of the local cluster members: a log and a PostgreSQL of their own, and connections with each other.
+// Configures the local nodes as Raft members, each with its own log and PostgreSQL.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { encryptionKeyIn, ensureSecret } from './ensure-secret.mjs';
@@ -17,7 +17,7 @@ export function membersIn(directory, founders) {
       ...encryptionKeyIn(directory),
       ...(founders.includes(number) ? { CLUSTER_PEERS: first } : { CLUSTER_JOIN: addresses }),
     }),
-    /** Written by the one that led when there was no administrator yet. */
+    /** Written by the node that was the leader when the first administrator was created. */
     passwordFile: (nodes) => nodes.map(({ dataDir }) => join(dataDir, 'admin-password')).find(existsSync),
     stop: () => Promise.resolve(),
   };

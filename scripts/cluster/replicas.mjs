@@ -1,5 +1,5 @@
-// What makes the nodes of the local cluster replicas: one PostgreSQL for all, which has their log too. It is the embedded one, in
-// the process that started them; in earnest it is a highly available one of yours.
+// Configures the local nodes as replicas of one PostgreSQL, which also holds their log. It is an embedded server
+// started by this process; in production you would use a highly available one.
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { encryptionKeyIn, ensureSecret, isGiven } from './ensure-secret.mjs';
@@ -13,7 +13,7 @@ export async function replicasIn(directory, root) {
   const { startEmbeddedPostgres } = createRequire(import.meta.url)(built);
   const log = (level, message) => level !== 'info' && console.log(`postgres | ${level} ${message}`);
   const postgres = await startEmbeddedPostgres({ dataDirectory: join(directory, 'postgres'), log });
-  console.log(`postgres | runs for all (process ${postgres.processId})`);
+  console.log(`postgres | running, shared by all replicas (process ${postgres.processId})`);
   return {
     directory,
     variablesOf: () => ({

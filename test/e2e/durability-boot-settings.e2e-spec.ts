@@ -8,11 +8,11 @@ import { temporaryDirectory } from '../support/postgres-directory';
 import type { RefusedBoot } from '../support/refused-boot';
 import { refusedBoot, refusedSettings } from '../support/refused-boot';
 
-/** A variable of OpenTelemetry is passed over. */
+/** Excludes the OpenTelemetry variables, whose invalid values are ignored. */
 const all = (Object.values(settings) as readonly Setting<unknown>[]).filter(({ isLenient }) => !isLenient);
 const hidden = 'hidden';
 
-/** One wrong value for each variable that the node reads; secrets hold the word that must not come back. */
+/** One invalid value for each variable that the node reads. Secrets contain a word that must not be echoed. */
 const wrongValues: Readonly<Record<string, string>> = {
   PORT: '65536',
   HOST: 'not a host',
@@ -84,7 +84,7 @@ const wrongValues: Readonly<Record<string, string>> = {
 interface Refusal {
   readonly what: string;
   readonly variables: () => Readonly<Record<string, string>>;
-  /** What the one line must hold, besides being one. */
+  /** Strings that the one-line error must contain. */
   readonly says: () => readonly string[];
 }
 
@@ -95,9 +95,9 @@ afterAll(() => directory.remove());
 
 function wrongValue({ name, expected, secret }: Setting<unknown>): Refusal {
   const value = wrongValues[name] ?? '';
-  // The long one is told by its length: it could be anything.
-  const plain = value.length > 200 ? `a text of ${value.length} characters` : JSON.stringify(value);
-  const got = secret ? 'a secret of another form' : plain;
+  // A long value is described by its length, because it could be a secret.
+  const plain = value.length > 200 ? `a string of ${value.length} characters` : JSON.stringify(value);
+  const got = secret ? 'an invalid secret value' : plain;
   return {
     what: name,
     variables: () => ({ [name]: value }),
@@ -106,108 +106,111 @@ function wrongValue({ name, expected, secret }: Setting<unknown>): Refusal {
 }
 
 const provider = {
-  ...{ OIDC_ISSUER: 'https://login.example.com', OIDC_CLIENT_ID: 'config-guardian', OIDC_CLIENT_SECRET: hidden },
+  OIDC_ISSUER: 'https://login.example.com',
+  OIDC_CLIENT_ID: 'config-guardian',
+  OIDC_CLIENT_SECRET: hidden,
   PUBLIC_URL: 'https://config.example.com',
 };
 
-/** What only the machine knows to be wrong, and values out of files. */
+/** Errors that depend on the machine or on other variables, and values read from files. */
 const circumstances: readonly Refusal[] = [
   {
-    what: 'DATA_DIR in a directory that takes no entries',
+    what: 'DATA_DIR in an unwritable directory',
     variables: () => ({ DATA_DIR: '/proc/nope' }),
-    says: () => ['DATA_DIR: got "/proc/nope" (E', 'it takes a directory that this user can make and write to'],
+    says: () => ['DATA_DIR: got "/proc/nope" (E', 'expected a directory that this user can create and write to'],
   },
   {
     what: 'DATA_DIR that is a file',
     variables: () => ({ DATA_DIR: path('file') }),
-    says: () => [`DATA_DIR: got "${path('file')}" (ENOTDIR`, 'it takes a directory'],
+    says: () => [`DATA_DIR: got "${path('file')}" (ENOTDIR`, 'expected a directory'],
   },
   {
     what: 'HOST of another machine',
     variables: () => ({ HOST: '192.0.2.1' }),
-    says: () => ['HOST: got "192.0.2.1"; it takes an address of this machine'],
+    says: () => ['HOST: got "192.0.2.1"; expected an address of this machine'],
   },
   {
-    what: 'HOST that nobody knows',
+    what: 'HOST that does not resolve',
     variables: () => ({ HOST: 'nobody.invalid' }),
-    says: () => ['HOST: got "nobody.invalid"; it takes an address of this machine'],
+    says: () => ['HOST: got "nobody.invalid"; expected an address of this machine'],
   },
   {
-    what: 'requests smaller than what they may hold',
+    what: 'a request limit that is too small for the content limit',
     variables: () => ({ MAX_CONTENT_BYTES: '2MiB' }),
-    says: () => ['MAX_REQUEST_BYTES: got 2097152 bytes; it takes more than MAX_CONTENT_BYTES (2097152 bytes)'],
+    says: () => ['MAX_REQUEST_BYTES: got 2097152 bytes; expected more than MAX_CONTENT_BYTES (2097152 bytes)'],
   },
   {
     what: 'peers without a secret',
     variables: () => ({ CLUSTER_PEERS: 'node-1=10.0.0.1:7400' }),
-    says: () => ['CLUSTER_SECRET: got no value beside CLUSTER_PEERS; it takes a secret of at least 16 characters'],
+    says: () => ['CLUSTER_SECRET: got no value, but CLUSTER_PEERS is set; expected a secret of at least 16 characters'],
   },
   {
-    what: 'two variables that exclude each other',
+    what: 'two mutually exclusive variables',
     variables: () => ({ CLUSTER_PEERS: 'node-1=127.0.0.1:7400', CLUSTER_JOIN: '127.0.0.1:7401' }),
-    says: () => ['CLUSTER_JOIN: got a value beside CLUSTER_PEERS; it takes one of the two'],
+    says: () => ['CLUSTER_JOIN: got a value, but CLUSTER_PEERS is also set; expected only one of them'],
   },
   {
-    what: 'a learner that joins nothing',
+    what: 'a learner without CLUSTER_JOIN',
     variables: () => ({ CLUSTER_ROLE: 'learner' }),
-    says: () => ['CLUSTER_ROLE: got "learner" without CLUSTER_JOIN; it takes learner only where a cluster is joined'],
+    says: () => ['CLUSTER_ROLE: got "learner" without CLUSTER_JOIN; expected learner only when joining a cluster'],
   },
   {
-    what: 'a provider without a client',
+    what: 'SSO without a client ID',
     variables: () => ({ OIDC_ISSUER: 'https://login.example.com' }),
-    says: () => ['OIDC_CLIENT_ID: got nothing; it takes a value beside OIDC_ISSUER'],
+    says: () => ['OIDC_CLIENT_ID: got no value; expected a value, because OIDC_ISSUER is set'],
   },
   {
-    what: 'a provider that would send people back to where no browser keeps a login',
+    what: 'SSO with a plain HTTP PUBLIC_URL',
     variables: () => ({ ...provider, PUBLIC_URL: 'http://config.example.com' }),
     says: () => [
-      'PUBLIC_URL: got "http://config.example.com"; it takes an https URL without a path beside OIDC_ISSUER',
+      'PUBLIC_URL: got "http://config.example.com"; expected an https URL without a path, because OIDC_ISSUER is set',
     ],
   },
   {
-    what: 'a provider where anybody has an account',
+    what: 'a public issuer without a required claim',
     variables: () => ({ ...provider, OIDC_ISSUER: 'https://accounts.google.com' }),
     says: () => [
-      'OIDC_REQUIRE: got nothing; it takes a claim such as hd=example.com beside https://accounts.google.com',
+      'OIDC_REQUIRE: got no value; expected a claim such as hd=example.com, because anyone can create an account ' +
+        'at https://accounts.google.com',
     ],
   },
   {
-    what: 'passwords for administrators without a provider for the others',
+    what: 'administrator-only passwords without SSO',
     variables: () => ({ PASSWORD_LOGIN: 'administrators' }),
     says: () => [
-      'PASSWORD_LOGIN: got "administrators" without OIDC_ISSUER; it takes administrators only beside a provider',
+      'PASSWORD_LOGIN: got "administrators" without OIDC_ISSUER; expected administrators only when SSO is configured',
     ],
   },
   {
-    what: 'two variables that do not fit',
+    what: 'two inconsistent variables',
     variables: () => ({ HEARTBEAT_MS: '1000', ELECTION_MS: '2000' }),
-    says: () => ['ELECTION_MS: got "2000"; it takes at least three times HEARTBEAT_MS'],
+    says: () => ['ELECTION_MS: got "2000"; expected at least three times HEARTBEAT_MS'],
   },
   {
-    what: 'a wrong value out of a file',
+    what: 'an invalid value in a file',
     variables: () => ({ MAX_DEPTH_FILE: path('deep') }),
-    says: () => ['MAX_DEPTH: got "deep"; it takes a whole number from 1 to 1000'],
+    says: () => ['MAX_DEPTH: got "deep"; expected an integer from 1 to 1000'],
   },
   {
-    what: 'a wrong secret out of a file',
+    what: 'an invalid secret in a file',
     variables: () => ({ JWT_SECRETS_FILE: path('secret') }),
-    says: () => ['JWT_SECRETS: got a secret of another form; it takes kid:secret'],
+    says: () => ['JWT_SECRETS: got an invalid secret value; expected kid:secret'],
   },
   {
-    what: 'a file that is not there',
+    what: 'a missing file',
     variables: () => ({ ADMIN_PASSWORD_FILE: path('missing') }),
-    says: () => [`ADMIN_PASSWORD_FILE: got "${path('missing')}" (ENOENT); it takes the path of a readable file`],
+    says: () => [`ADMIN_PASSWORD_FILE: got "${path('missing')}" (ENOENT); expected the path of a readable file`],
   },
   {
-    what: 'a value and a file',
+    what: 'both a value and a file',
     variables: () => ({ MAX_DEPTH: '7', MAX_DEPTH_FILE: path('deep') }),
-    says: () => ['MAX_DEPTH_FILE: got a value beside MAX_DEPTH; it takes one of the two'],
+    says: () => ['MAX_DEPTH_FILE: got a value, but MAX_DEPTH is also set; expected only one of them'],
   },
 ];
 
 const table = [...all.map(wrongValue), ...circumstances];
 
-describe('a node refuses to start with one line, at once,', () => {
+describe('a node with an invalid setting exits with a one-line error', () => {
   let ends: readonly RefusedBoot[];
 
   beforeAll(async () => {
@@ -221,7 +224,7 @@ describe('a node refuses to start with one line, at once,', () => {
     );
   });
 
-  it('whatever variable is wrong: every one has a row here', () => {
+  it('has a case for every variable', () => {
     expect(Object.keys(wrongValues).sort()).toEqual(all.map(({ name }) => name).sort());
   });
 
@@ -233,7 +236,7 @@ describe('a node refuses to start with one line, at once,', () => {
   });
 });
 
-describe('a node is not made', () => {
+describe('creating a node', () => {
   const made = (name: string, text: string): string => {
     const file = path(name);
     mkdirSync(dirname(file), { recursive: true });
@@ -241,38 +244,38 @@ describe('a node is not made', () => {
     return file;
   };
 
-  it('among the logs of others, or where a restore was cut short', async () => {
+  it('fails in a directory with unrelated logs or an interrupted restore', async () => {
     const log = dirname(made('var/log/syslog', 'x'));
     const mark = made('half/restoring', '/backups/today.gz\n');
     const foreign = refusedBoot(dirname(log), {});
     const half = refusedBoot(dirname(mark), {});
-    expect(await foreign).toMatchObject({ code: 2, stderr: expect.stringContaining(`${log} holds syslog`) });
+    expect(await foreign).toMatchObject({ code: 2, stderr: expect.stringContaining(`${log} contains syslog`) });
     expect(await half).toMatchObject({
       code: 1,
       stderr: expect.stringContaining(
-        'Repeat it, with the same variables: config-guardian restore /backups/today.gz\n',
+        'Run it again with the same variables: config-guardian restore /backups/today.gz\n',
       ),
     });
     expect([...readdirSync(dirname(log)), ...readdirSync(dirname(mark))]).toEqual(['log', 'restoring']);
   });
 });
 
-it('a node says that it ignores arguments', async () => {
+it('a node warns that it ignores arguments', async () => {
   const { stderr } = await refusedBoot(path('arguments'), { PORT: 'none' }, ['--port', '9000']);
-  expect(stderr).toMatch(/^A node takes no arguments, and ignores --port 9000: PORT=9000 npm start sets a port\.\n/);
+  expect(stderr).toMatch(/^A node takes no arguments; ignoring --port 9000\. .* PORT=9000 npm start\.\n/);
 });
 
-describe('a node refuses a port', () => {
+describe('a port that is in use', () => {
   afterAll(() => inUse.close());
 
-  it('that somebody listens on, and starts no database before', async () => {
+  it('is reported before the database is started', async () => {
     await new Promise<void>((resolve) => inUse.listen(0, '127.0.0.1', resolve));
     const { port } = inUse.address() as AddressInfo;
     const dataDir = path('no-port');
     const { code, stderr } = await refusedBoot(dataDir, { PORT: String(port) });
     expect({ code, stderr }).toEqual({
       code: 2,
-      stderr: `PORT: got "${port}"; it takes a port of 127.0.0.1 that nobody listens on: PORT=9000 takes another one\n`,
+      stderr: `PORT: got "${port}"; expected a free port on 127.0.0.1 (try PORT=9000)\n`,
     });
   });
 });

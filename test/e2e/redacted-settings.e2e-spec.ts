@@ -4,7 +4,7 @@ import type { RefusedBoot } from '../support/refused-boot';
 import { refusedSettings } from '../support/refused-boot';
 import { marked, shownIn } from './redaction/secrets';
 
-describe('a node that refuses its settings', () => {
+describe('a node with an invalid secret setting', () => {
   const wrong = [
     ['JWT_SECRETS', marked.clusterSecret],
     ['PASSWORD_PEPPERS', marked.passwordPepper],
@@ -24,7 +24,7 @@ describe('a node that refuses its settings', () => {
   });
 
   it.each(wrong.map(([name], place) => [name, place] as const))(
-    'names %s and does not tell its value',
+    'names %s without revealing its value',
     (name, place) => {
       const { code, stderr } = ends[place] as RefusedBoot;
       expect(code).toBe(2);

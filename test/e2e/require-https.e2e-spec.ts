@@ -35,7 +35,7 @@ describe('a node that requires HTTPS, behind a proxy', () => {
   });
 
   it.each([{}, { 'X-Forwarded-Proto': 'http' }, { 'X-Forwarded-Proto': 'http, https' }])(
-    'refuses what a client sent to the proxy over plain HTTP: %j',
+    'rejects requests that reached the proxy over plain HTTP: %j',
     async (headers) => {
       const reads = [`/v1/read/${apiKey}/app`, `/v1/read/${apiKey}`, `/v1/read/${apiKey}/app?waitIndex=1`];
       for (const path of [...reads, `/v1/watch/${apiKey}?keys=app`, '/v1/projects', '/nowhere']) {
@@ -46,7 +46,7 @@ describe('a node that requires HTTPS, behind a proxy', () => {
     },
   );
 
-  it('answers what came to the proxy over HTTPS, and probes however they came', async () => {
+  it('serves requests that reached the proxy over HTTPS, and probes over either', async () => {
     expect((await ask('get', `/v1/read/${apiKey}/app`, viaHttps).expect(200)).body.content).toEqual({ port: 1 });
     for (const path of ['/health', '/metrics']) await ask('get', path).expect(200);
     await node.untilReady();

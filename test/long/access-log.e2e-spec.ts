@@ -47,34 +47,31 @@ describe.each([0, 1])('the log of a node with %d read workers', (workers) => {
   const lines = (): readonly Line[] =>
     node.output.split('\n').flatMap((text) => (text.startsWith('{') ? [JSON.parse(text) as Line] : []));
   const lineOf = (requestId: string): Promise<Line> =>
-    eventually(`the line of ${requestId}`, () => lines().find(({ reqId }) => reqId === requestId));
+    eventually(`the log line for ${requestId}`, () => lines().find(({ reqId }) => reqId === requestId));
   const read = (key: string, requestId: string) =>
     fetch(`${node.url}/v1/read/${project.apiKey}/${key}`, { headers: { 'x-request-id': requestId } });
 
-  it('has one of a thousand reads that went well, and says so, with their project', async () => {
+  it('samples one in a thousand successful reads, with the sampling rate and project', async () => {
     for (let n = 0; n < reads; n += 1) expect((await read('app', `well-${n}`)).status).toBe(200);
-    const logged = await eventually('a line of them', () => {
+    const logged = await eventually('a sampled line', () => {
       const found = lines().filter(({ reqId }) => reqId?.startsWith('well-'));
       return found.length > 0 ? found : undefined;
     });
-    // The node samples for itself what a worker passes on.
+    // The node samples forwarded requests separately from its workers.
     expect(logged.length).toBeLessThanOrEqual(2 + workers);
     const req = { method: 'GET', path: '/v1/read/***/app' };
     for (const line of logged)
       expect(line).toMatchObject({ sampledOneOf: 1000, projectId: project.id, level: 30, req });
   });
 
-  it.each(['00', '01'])(
-    'has the trace of its caller, who has decided %s, though the node sends none',
-    async (flags) => {
-      const [traceId, requestId] = [`0af7651916cd43dd8448eb211c8031${flags}`, `traced-${flags}`];
-      const headers = { traceparent: `00-${traceId}-b7ad6b7169203331-${flags}`, 'x-request-id': requestId };
-      expect((await fetch(`${node.url}/v1/projects`, { headers })).status).toBe(401);
-      expect(await lineOf(requestId)).toMatchObject({ trace_id: traceId });
-    },
-  );
+  it.each(['00', '01'])("includes the caller's trace ID with flags %s, even with tracing disabled", async (flags) => {
+    const [traceId, requestId] = [`0af7651916cd43dd8448eb211c8031${flags}`, `traced-${flags}`];
+    const headers = { traceparent: `00-${traceId}-b7ad6b7169203331-${flags}`, 'x-request-id': requestId };
+    expect((await fetch(`${node.url}/v1/projects`, { headers })).status).toBe(401);
+    expect(await lineOf(requestId)).toMatchObject({ trace_id: traceId });
+  });
 
-  it('has every read that went wrong, with its project where the key is one', async () => {
+  it('includes every failed read, with the project if the API key is valid', async () => {
     for (let n = 0; n < 20; n += 1) expect((await read('none', `missing-${n}`)).status).toBe(404);
     const wrong = await fetch(`${node.url}/v1/read/app`, {
       headers: { 'x-api-key': `cfg_${'a'.repeat(43)}`, 'x-request-id': 'stranger' },
@@ -88,14 +85,14 @@ describe.each([0, 1])('the log of a node with %d read workers', (workers) => {
     expect(await lineOf('stranger')).toEqual(expect.not.objectContaining({ projectId: expect.anything() }));
   });
 
-  it('has actor and project of every change', async () => {
+  it('includes the actor and project of every write', async () => {
     const { id: actorId } = await client.ask<{ id: string }>('GET', '/v1/auth/me');
     const headers = { 'x-request-id': 'change' };
     await client.send('PUT', `${configs}/app`, { content: 2, expectedVersion: 1 }, headers);
     expect(await lineOf('change')).toMatchObject({ actorId, projectId: project.id, req: { method: 'PUT' } });
   });
 
-  it('has no API key, nor have its metrics, whatever was sent', async () => {
+  it('never contains an API key, and neither do the metrics', async () => {
     const { apiKey } = project;
     expect((await sendRaw(node.url, `GET /v1/read/${apiKey} HTTP/9.9\r\n\r\n`)).status).toBe(400);
     expect((await fetch(`${node.url}/v1/watch/${apiKey}x`)).status).toBe(401);
@@ -109,11 +106,11 @@ describe.each([0, 1])('the log of a node with %d read workers', (workers) => {
     expect(metrics).not.toContain(apiKey);
   });
 
-  it('names request and actor on what is said beside the line of the request', async () => {
+  it('includes the request ID and actor in other lines about the request', async () => {
     const { id: actorId } = await client.ask<{ id: string }>('GET', '/v1/auth/me');
     const headers = { authorization: client.authorization, 'x-request-id': 'backup' };
     await (await fetch(`${node.url}/v1/cluster/backup`, { headers })).arrayBuffer();
-    const said = await eventually('the backup is told', () => lines().find(({ msg }) => msg === 'a backup was taken'));
+    const said = await eventually('the backup is logged', () => lines().find(({ msg }) => msg === 'backup completed'));
     expect(said).toMatchObject({ reqId: 'backup', actorId });
   });
 });

@@ -10,13 +10,13 @@ import type { TestDatabase } from '../support/postgres';
 import { temporaryDirectory } from '../support/postgres-directory';
 import { adminEmail, adminPassword } from '../support/remote-world';
 
-const freshPassword = 'of a node that nobody has used';
+const freshPassword = 'the password of a fresh node';
 const credentials = { ADMIN_EMAIL: adminEmail, ADMIN_PASSWORD: adminPassword };
-/** `RESTORE_ROUNDS` lengthens the run. */
+/** Set `RESTORE_ROUNDS` for a longer run. */
 const rounds = Number(process.env['RESTORE_ROUNDS'] ?? 1);
 
-/** The commands that operators type, on real nodes, killed as real machines are. */
-describe('backing up and restoring by command', () => {
+/** Runs the operator commands against real nodes, and kills them with SIGKILL. */
+describe('the backup and restore commands', () => {
   const directory = temporaryDirectory();
   const databases: TestDatabase[] = [];
   const nodes: NodeProcess[] = [];
@@ -64,11 +64,11 @@ describe('backing up and restoring by command', () => {
     directory.remove();
   });
 
-  it('writes a whole backup under its name, and replaces none unless told to', async () => {
+  it('writes a verified backup, and overwrites a file only with --force', async () => {
     const taken = await backUp(['--url', source.url, '--out', file]);
     expect(taken).toEqual({
       code: 0,
-      output: expect.stringMatching(/is whole: \d+ rows[^]*state hash {2}[0-9a-f]{64}/),
+      output: expect.stringMatching(/Saved and verified \S+: \d+ rows[^]*state hash {2}[0-9a-f]{64}/),
     });
     const bytes = readFileSync(file);
     const again = await backUp(['--url', source.url, '--out', file]);
@@ -86,9 +86,15 @@ describe('backing up and restoring by command', () => {
       1,
       /401.* as admin@.* in ADMIN_PASSWORD/,
     ],
-    ['a URL without a scheme', () => ['--url', 'localhost:8080'], credentials, 2, /It takes a URL with http:/],
-    ['HTTPS on a node without it', () => ['--url', source.url.replace('http', 'https')], credentials, 1, /Use http:/],
-    ['nobody at the URL', () => ['--url', nobody], credentials, 1, /cannot be reached/],
+    ['a URL without a scheme', () => ['--url', 'localhost:8080'], credentials, 2, /Expected an http:/],
+    [
+      'HTTPS against a plain HTTP node',
+      () => ['--url', source.url.replace('http', 'https')],
+      credentials,
+      1,
+      /Use http:/,
+    ],
+    ['nothing listening at the URL', () => ['--url', nobody], credentials, 1, /cannot be reached/],
     ['no password', () => ['--url', source.url], {}, 2, /ADMIN_PASSWORD/],
     ['an unknown option', () => ['--what'], credentials, 2, /Usage/],
   ])('writes nothing with %s', async (_what, given, variables, code, message) => {
@@ -98,12 +104,12 @@ describe('backing up and restoring by command', () => {
     expect([other, `${other}.part`].filter(existsSync)).toEqual([]);
   });
 
-  it('restores into a node that was never started, which then serves it', async () => {
+  it('restores into a node that was never started, which then serves the data', async () => {
     const { node, variables } = await aNode();
     const began = performance.now();
     const ended = await restore(variables).ended;
     restoreMs = performance.now() - began;
-    const stateHash = /state hash {2}(\w+) \(that of the backup\)/.exec(ended.output)?.[1];
+    const stateHash = /state hash {2}(\w+) \(matches the backup\)/.exec(ended.output)?.[1];
     expect(ended).toEqual({ code: 0, output: expect.stringContaining(`state hash ${stateHash}`) });
     await node.start();
     expect(await wholeState(node)).toBe('new');
@@ -117,7 +123,7 @@ describe('backing up and restoring by command', () => {
     await node.kill();
   });
 
-  it('restores to the end when nobody reads what it prints', async () => {
+  it('completes a restore when its output is closed', async () => {
     const { variables } = await aNode();
     const { DATA_DIR: dataDir = '' } = variables;
     expect(await restore(variables).closeOutput().ended).toEqual({ code: 0, output: '' });
@@ -125,7 +131,7 @@ describe('backing up and restoring by command', () => {
     expect(['restoring', 'log.next', 'lock'].filter((name) => existsSync(join(dataDir, name)))).toEqual([]);
   });
 
-  it('changes nothing with a file that is no backup', async () => {
+  it('changes nothing if the file is not a valid backup', async () => {
     const { node, variables } = await aNode();
     const wrong = join(directory.path, 'wrong.gz');
     writeFileSync(wrong, readFileSync(file).subarray(0, 3_000));
@@ -140,7 +146,7 @@ describe('backing up and restoring by command', () => {
   });
 
   it(
-    'leaves no node, or one with the whole state, when it is killed',
+    'leaves either no node or a fully restored one when it is killed',
     async () => {
       const found: string[] = [];
       for (let round = 0; round < rounds; round++) {
@@ -168,7 +174,7 @@ describe('backing up and restoring by command', () => {
   );
 
   it(
-    'leaves the old state or the new one when the node is killed while it restores',
+    'leaves either the old or the new state when the node is killed during a restore',
     async () => {
       const found: string[] = [];
       for (let round = 0; round < rounds; round++) {
@@ -191,12 +197,12 @@ describe('backing up and restoring by command', () => {
         found.push(state);
         await node.kill();
       }
-      console.info(`node killed ${rounds} times while it restored: ${found.join(' ')}`);
+      console.info(`node killed ${rounds} times during a restore: ${found.join(' ')}`);
     },
     300_000 * rounds,
   );
 
-  /** Which of the two states the node serves; fails when it is part of one, or of both. */
+  /** Returns which of the two states the node serves. Fails if the state is partial or mixed. */
   async function wholeState(node: NodeProcess): Promise<'old' | 'new'> {
     const client = new ApiClient(node.url);
     const isNew = await client.logIn().then(

@@ -19,19 +19,21 @@ import { promisify } from 'node:util';
 const run = promisify(execFile);
 const root = join(__dirname, '..', '..');
 const modules = 60;
-/** What the builds of the command line and of the console read beside the sources. */
+/** The files that the CLI and console builds read in addition to the sources. */
 const tools = ['package.json', 'package-lock.json', 'tsconfig.json', 'LICENSE', 'apps/cli/package.json'].concat(
   ['apps/cli/README.md', 'apps/console/vite.config.mjs', 'apps/console/tsconfig.json'],
   ['build.mjs', 'bundle-cli.mjs', 'build-console.mjs'].map((name) => `scripts/${name}`),
 );
 
-/** A checkout with the build of this one, and sources small enough to be built many times. */
+/** Uses a temporary checkout with the real build scripts, and sources small enough to build many times. */
 describe('npm run build', () => {
   const checkout = mkdtempSync(join(tmpdir(), 'config-guardian-build-'));
   const main = join(checkout, 'dist', 'apps', 'server', 'src', 'main.js');
   const build = () => run(process.execPath, [join(checkout, 'scripts', 'build.mjs')]);
 
-  /** Each module has the edition; the entry loads all of them and prints which editions it met. */
+  /**
+   * Writes an edition number into every module. The entry point loads them all and prints the editions that it finds.
+   */
   function write(edition: number): void {
     writeFileSync(join(checkout, 'apps', 'cli', 'src', 'cg.ts'), `console.log(${edition});\n`);
     writeFileSync(join(checkout, 'apps', 'console', 'src', 'main.ts'), `document.title = 'edition ${edition}';\n`);
@@ -41,7 +43,7 @@ describe('npm run build', () => {
   const started = async (): Promise<readonly number[]> =>
     JSON.parse((await run(process.execPath, [main])).stdout) as readonly number[];
 
-  /** The edition that the command line prints, and the one in the script that the page of the console names. */
+  /** Returns the edition that the CLI prints, and the one in the script that the console's page references. */
   const shipped = async (): Promise<readonly number[]> => {
     const { stdout } = await run(process.execPath, [join(checkout, 'dist', 'apps', 'cli', 'cg.js')]);
     return [Number(stdout), editionOfPage()];
@@ -53,7 +55,7 @@ describe('npm run build', () => {
     try {
       return Number(/edition (\d+)/.exec(readFileSync(script, 'utf8'))?.[1]);
     } catch (error) {
-      // A build may replace both between the two looks.
+      // A build may replace both files between the two reads.
       if (readFileSync(join(page, 'index.html'), 'utf8') === text) throw error;
       return editionOfPage();
     }
@@ -82,7 +84,7 @@ describe('npm run build', () => {
   });
   afterAll(() => rmSync(checkout, { recursive: true, force: true }));
 
-  it('makes nothing again that is current', async () => {
+  it('rebuilds only what has changed', async () => {
     const folder = join(checkout, 'dist', 'libs');
     const written = () => readdirSync(folder).map((name) => [name, statSync(join(folder, name)).ino]);
     const before = written();
@@ -95,7 +97,7 @@ describe('npm run build', () => {
     expect(changed.map(([name]) => name)).toEqual(['module-7.js', 'module-7.js.map']);
   });
 
-  it('can run twice at once, while nodes start: each finds every file whole', async () => {
+  it('can run concurrently, while starting nodes always find complete files', async () => {
     write(2);
     let isBuilt = false;
     const builds = Promise.all([build(), build()]).finally(() => (isBuilt = true));
@@ -107,7 +109,7 @@ describe('npm run build', () => {
     expect(readdirSync(join(checkout, 'dist', 'libs'))).toHaveLength(2 * modules);
   });
 
-  it('can be killed at any moment, and the next one ends the work', async () => {
+  it('can be killed at any time, and the next build finishes the work', async () => {
     for (const [edition, afterMs] of [50, 250, 700].entries()) {
       write(10 + edition);
       const child = spawn(process.execPath, [join(checkout, 'scripts', 'build.mjs')], { stdio: 'ignore' });
@@ -121,7 +123,7 @@ describe('npm run build', () => {
     }
   });
 
-  it('removes what was compiled from a source that is gone', async () => {
+  it('removes the output of a deleted source file', async () => {
     const source = join(checkout, 'libs', 'gone.ts');
     writeFileSync(source, 'export const gone = true;\n');
     await build();
@@ -131,7 +133,7 @@ describe('npm run build', () => {
     expect(readdirSync(join(checkout, 'dist', 'libs')).filter((name) => name.startsWith('gone'))).toEqual([]);
   });
 
-  it('makes the console again after a change in libs/values alone', async () => {
+  it('rebuilds the console after a change only in libs/values', async () => {
     const page = () => readFileSync(join(checkout, 'dist', 'console', 'index.html'), 'utf8');
     const before = page();
     writeFileSync(join(checkout, 'libs', 'values', 'src', 'index.ts'), 'export const edition: number = 2;\n');

@@ -7,11 +7,11 @@ import { NodeProcess } from '../support/node-process';
 import { olderPostgres } from '../support/older-postgres';
 import { temporaryDirectory } from '../support/postgres-directory';
 
-/** Where `.ci/install` puts the build of conda-forge, if it can. */
+/** Where `.ci/install` puts conda-forge's PostgreSQL, if available. */
 const condaForge = '/opt/config-guardian-tests/postgresql-18';
 const withoutCondaForge = existsSync(condaForge)
   ? undefined
-  : `there is no PostgreSQL 18 of conda-forge in ${condaForge}`;
+  : `conda-forge's PostgreSQL 18 is not installed in ${condaForge}`;
 const older = olderPostgres();
 
 jest.setTimeout(240_000);
@@ -24,7 +24,7 @@ describe('POSTGRES_DIR', () => {
 
   itUnless(
     withoutCondaForge,
-    'opens what a release stored with the build from npm, and leaves it open to that',
+    "opens a release's data from the npm build, and leaves it usable by that build",
     async () => {
       const release = new Release(releaseNames.at(-1) ?? '');
       release.unpackTo(directory.path);
@@ -40,12 +40,12 @@ describe('POSTGRES_DIR', () => {
   );
 
   itUnless(
-    older === undefined ? 'the distribution has no older PostgreSQL here' : undefined,
-    'refuses another major version in words',
+    older === undefined ? 'no older PostgreSQL is installed' : undefined,
+    'rejects a different major version with an explanation',
     async () => {
       node = await NodeProcess.on(`${directory.path}/refused`, { POSTGRES_DIR: older?.directory ?? '' });
       await expect(node.start()).rejects.toThrow(
-        /POSTGRES_DIR: .*\/bin\/postgres is postgres \(PostgreSQL\) 1\d.*It takes the folder of a PostgreSQL 18/,
+        /POSTGRES_DIR: .*\/bin\/postgres is postgres \(PostgreSQL\) 1\d.*Expected a PostgreSQL 18/,
       );
     },
   );

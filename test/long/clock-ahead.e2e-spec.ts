@@ -7,7 +7,7 @@ import type { TestDatabase } from '../support/postgres';
 import { temporaryDirectory } from '../support/postgres-directory';
 import { adminPassword } from '../support/world';
 
-describe('a node whose clock was an hour ahead once', () => {
+describe('a node whose clock was once an hour ahead', () => {
   const directory = temporaryDirectory();
   let database: TestDatabase;
   let node: NodeProcess;
@@ -31,7 +31,7 @@ describe('a node whose clock was an hour ahead once', () => {
     directory.remove();
   });
 
-  it('ends a replaced key when its grace period is over', async () => {
+  it('expires a rotated API key after its grace period', async () => {
     const client = new ApiClient(node.url);
     await client.logIn();
     const { id, apiKey } = await client.ask<{ id: string; apiKey: string }>('POST', '/v1/projects', { name: 'shop' });
@@ -43,10 +43,10 @@ describe('a node whose clock was an hour ahead once', () => {
       `/v1/projects/${id}/api-key/regenerate`,
       { gracePeriodSeconds: 5 },
     );
-    // The time of the cluster is still that of the clock that was ahead.
+    // The cluster time is still an hour ahead.
     expect(Date.parse(previousKeyExpiresAt) - Date.now()).toBeGreaterThan(3_000_000);
-    // Waits for minutes, and not for the hour.
-    await eventually('the replaced key has ended', async () => (await read()) === 401);
+    // `eventually` gives up after minutes, so the key must not last the full hour.
+    await eventually('the old key has expired', async () => (await read()) === 401);
     expect(performance.now() - began).toBeGreaterThan(5_000);
   });
 });

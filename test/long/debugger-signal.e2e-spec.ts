@@ -5,7 +5,7 @@ import { endOf } from '../support/command-line';
 const dist = join(__dirname, '..', '..', 'dist', 'apps');
 const signalAtBoot = join(__dirname, '..', 'support', 'signal-at-boot.cjs');
 
-/** The wrong setting makes each program exit before it touches any data. */
+/** The invalid PORT makes each program exit before it touches any data. */
 const run = async (nodeOptions: readonly string[], program: string): Promise<string> => {
   const [entry = '', ...args] = program.split(' ');
   const child = spawn(process.execPath, [...nodeOptions, join(dist, entry), ...args], { env: { PORT: 'wrong' } });

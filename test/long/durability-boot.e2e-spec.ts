@@ -11,8 +11,8 @@ import { refusedBoot } from '../support/refused-boot';
 import { adminPassword } from '../support/remote-world';
 
 /**
- * An operator gets one line that says what to do, and the process ends; nothing is changed. The tests follow one another:
- * the node runs only where that matters, because each start of it costs seconds.
+ * In each case the process prints one line that says what to do, and exits without changing anything. The tests run in
+ * sequence and start the node only when needed, because each start takes seconds.
  */
 describe('a node refuses to start', () => {
   const directory = temporaryDirectory();
@@ -53,7 +53,7 @@ describe('a node refuses to start', () => {
     await embedded.stop();
   });
 
-  it("on another node's database, whether that node runs or not", async () => {
+  it("on another node's database, whether or not that node is running", async () => {
     expect(await refusal(path('other'))).toMatch(
       /The database belongs to node node-1 .*Correct DATABASE_URL or DATA_DIR/,
     );
@@ -62,7 +62,7 @@ describe('a node refuses to start', () => {
     expect(await refusal(path('third'))).toMatch(/The database belongs to node node-1/);
   });
 
-  it('under another name than its log has', async () => {
+  it('with a different NODE_ID than its log has', async () => {
     expect(await refusal(path('data'), { NODE_ID: 'node-2' })).toMatch(
       /belongs to node node-1, not to node-2.*Set NODE_ID=node-1/,
     );
@@ -74,7 +74,7 @@ describe('a node refuses to start', () => {
     const client = new ApiClient(node.url);
     await client.logIn();
     for (const name of ['one', 'two', 'three']) await client.ask('POST', '/v1/projects', { name });
-    await eventually('the database has them', async () => {
+    await eventually('the projects are persisted', async () => {
       const { flushedIndex, appliedIndex } = await client.ask('GET', '/v1/cluster');
       return flushedIndex === appliedIndex;
     });
@@ -86,16 +86,16 @@ describe('a node refuses to start', () => {
     };
     put('old-log');
     expect(await refusal(path('data'))).toMatch(
-      /The database stands at index \d+, ahead of the log, which ends at \d+: .*Put the newest data directory back/,
+      /The database is at index \d+, ahead of the log, which ends at \d+: .*Put the latest data directory back/,
     );
     put('new-log');
   });
 
-  it('on rows that were changed in SQL, and starts again when they and the newest log are back', async () => {
+  it('on rows that were changed with SQL, and starts again once they are restored', async () => {
     const dataSource = await openedDataSource(database.url);
     await dataSource.query(`UPDATE projects SET name = 'changed' WHERE name = 'one'`);
     expect(await refusal(path('data'))).toMatch(
-      /The rows of the database do not give the hash .*Restore this node from a backup/,
+      /The database's rows do not match the hash .*Restore this node from a backup/,
     );
     await dataSource.query(`UPDATE projects SET name = 'one' WHERE name = 'changed'`);
     await dataSource.destroy();

@@ -18,7 +18,7 @@ import { adminPassword } from '../support/remote-world';
 
 interface Outage {
   readonly name: string;
-  /** Takes the server away; the result brings it back. */
+  /** Starts the outage, and returns a function that ends it. */
   readonly begin: (postgres: EmbeddedPostgres, start: () => Promise<EmbeddedPostgres>) => Promise<Recovery>;
 }
 type Recovery = () => Promise<EmbeddedPostgres>;
@@ -32,7 +32,7 @@ const outages: readonly Outage[] = [
     },
   },
   {
-    // Connections stay and nothing comes over them: only time tells.
+    // Connections stay open but silent, so only timeouts detect it.
     name: 'frozen',
     begin: (postgres) => {
       const { host } = postgres.connectionOptions;
@@ -45,13 +45,13 @@ const outages: readonly Outage[] = [
   },
 ];
 
-/** So often writers are refused before the database comes back: what is refused must leave nothing behind in memory. */
+/** Writes to reject before the database returns, to check that rejected writes leak no memory. */
 const refusals = 200;
 
-/** The persister keeps 128 MiB at most, by its own measure; the rest is garbage that is not collected yet. */
+/** The persister holds at most 128 MiB by its own estimate. The rest allows for uncollected garbage. */
 const mostGrowthMiB = 600;
 
-/** Resident memory of a process; undefined where the system does not tell. */
+/** Returns a process's resident memory, or undefined if the system does not report it. */
 function residentMiB(processId: number): number | undefined {
   try {
     const found = /VmRSS:\s+(\d+) kB/.exec(readFileSync(`/proc/${processId}/status`, 'utf8'))?.[1];
@@ -83,7 +83,7 @@ describe.each(outages)('a node whose PostgreSQL is $name under load', ({ name, b
       ADMIN_PASSWORD: adminPassword,
       DATABASE_URL: postgres.connectionUrl,
       LOG_LEVEL: 'warn',
-      // What asks a frozen database waits so long; on a busy machine reads and writes may need seconds.
+      // Queries to a frozen database wait this long. On a busy machine, even healthy requests may take seconds.
       REQUEST_TIMEOUT: '15s',
     };
     node = await NodeProcess.on(dataDir, variables);
@@ -94,7 +94,7 @@ describe.each(outages)('a node whose PostgreSQL is $name under load', ({ name, b
     const schema = await client.ask<{ id: string }>('POST', '/v1/schemas', { name: 'any', content: {} });
     apiKey = project.apiKey;
     configs = `/v1/projects/${project.id}/configs`;
-    // Half of them write so much that what may wait in memory is full after seconds.
+    // Half of the writers send enough data to fill the persister's buffer within seconds.
     const options = (n: number) => ({
       expectsVersion: n % 4 < 2,
       ...(n % 2 === 0 && { padding: 'x'.repeat(200_000) }),
@@ -114,7 +114,7 @@ describe.each(outages)('a node whose PostgreSQL is $name under load', ({ name, b
     writers.reduce((sum, writer) => sum + (writer.answers.get(status) ?? 0), 0);
   const acknowledged = (): number => writers.reduce((sum, writer) => sum + writer.acknowledged, 0);
 
-  /** Reads of the current state, by API key and by an administrator, one after the other. */
+  /** Reads the current state in a loop, alternating between the API key and an administrator. */
   async function readWhileAway(): Promise<{ reads: number; slowestMs: number; wrong: string[] }> {
     const result = { reads: 0, slowestMs: 0, wrong: [] as string[] };
     for (let newest = 0; !isOver; await wait(20)) {
@@ -133,7 +133,7 @@ describe.each(outages)('a node whose PostgreSQL is $name under load', ({ name, b
     return result;
   }
 
-  it('goes on reading, writes or says 503, keeps its memory bounded, and PostgreSQL has it all afterwards', async () => {
+  it('keeps serving reads, accepts writes or returns 503, bounds its memory, and persists everything afterwards', async () => {
     const before = residentMiB(node.pid);
     for (const writer of writers) writer.start();
     await wait(1_000);
@@ -145,13 +145,13 @@ describe.each(outages)('a node whose PostgreSQL is $name under load', ({ name, b
     const outageBegan = performance.now();
     const history = await client.send('GET', `${configs}/writer-1/revisions`);
     expect({ status: history.status, retry: history.headers.has('retry-after') }).toEqual({ status: 503, retry: true });
-    const unready = await eventually('the database is missed', async () => {
+    const unready = await eventually('the outage is detected', async () => {
       const { status, body } = await client.send('GET', '/ready');
       return status === 503 ? body : undefined;
     });
     expect(unready).toMatchObject({ checks: { database: { status: 'unavailable' } } });
-    await eventually('what may wait is full', () => answersOf(503) >= refusals);
-    await eventually('it is told', () => node.output.includes('the database has taken nothing for'));
+    await eventually("the persister's buffer is full", () => answersOf(503) >= refusals);
+    await eventually('the outage is logged', () => node.output.includes('database has not accepted writes for'));
     isOver = true;
     const outageMs = performance.now() - outageBegan;
     const { reads, slowestMs, wrong } = await reading;
@@ -160,21 +160,23 @@ describe.each(outages)('a node whose PostgreSQL is $name under load', ({ name, b
     const began = performance.now();
     await node.untilReady();
     await Promise.all(writers.map((writer) => writer.pause()));
-    await eventually('PostgreSQL has it all', async () => {
+    await eventually('PostgreSQL has caught up', async () => {
       const state = await client.ask<{ flushedIndex: number; appliedIndex: number }>('GET', '/v1/cluster');
       return state.flushedIndex >= state.appliedIndex;
     });
-    // One after the other: all together ask for more than a busy node can send within REQUEST_TIMEOUT.
+    // Verify one at a time: together they would request more than a busy node can send within REQUEST_TIMEOUT.
     const lost: string[] = [];
     for (const writer of writers) lost.push(...(await writer.verify()));
     console.log(
-      `${Math.round(outageMs / 1000)} s with PostgreSQL ${name}: ${ackedDuring} writes acknowledged, ${answersOf(503)} answers 503, ${answersOf(504)} answers 504; ` +
-        `${reads} reads, slowest ${Math.round(slowestMs)} ms; memory ${Math.round(before ?? 0)} MiB before, ${Math.round(peak)} MiB at most; ` +
-        `caught up ${Math.round(performance.now() - began)} ms after it was back; ${acknowledged()} writes in all, ${lost.length} lost`,
+      `${Math.round(outageMs / 1000)} s with PostgreSQL ${name}: ${ackedDuring} writes acknowledged, ` +
+        `${answersOf(503)} 503s, ${answersOf(504)} 504s; ${reads} reads, slowest ${Math.round(slowestMs)} ms; ` +
+        `memory ${Math.round(before ?? 0)} MiB before, ${Math.round(peak)} MiB peak; caught up ` +
+        `${Math.round(performance.now() - began)} ms after recovery; ${acknowledged()} writes in total, ` +
+        `${lost.length} lost`,
     );
     expect({ wrong, lost }).toEqual({ wrong: [], lost: [] });
     expect(ackedDuring).toBeGreaterThan(0);
-    // Nobody was left to guess what became of a write.
+    // No write had an unknown outcome.
     expect([answersOf(504), answersOf('none')]).toEqual([0, 0]);
     if (before !== undefined) expect(peak - before).toBeLessThan(mostGrowthMiB);
   });
@@ -184,7 +186,7 @@ describe.each(outages)('a node whose PostgreSQL is $name under load', ({ name, b
     isOver = true;
   });
 
-  it('has in PostgreSQL the very rows of a replay of its log', async () => {
+  it('has exactly the rows in PostgreSQL that replaying its log produces', async () => {
     await node.stop();
     const replay = new Replay();
     await replay.catchUp(dataDir);

@@ -15,16 +15,16 @@ import { databaseRows, stateRows } from '../support/state-rows';
 import { adminPassword } from '../support/remote-world';
 
 /**
- * `DURABILITY_SEED` repeats the choices of a run (not the machine's timing), `DURABILITY_ROUNDS` lengthens it. The gate makes
- * the same choices each time.
+ * `DURABILITY_SEED` repeats a run's random choices (but not its timing), and `DURABILITY_ROUNDS` makes it longer. CI
+ * always uses the same seed.
  */
 const { DURABILITY_ROUNDS: asked, DURABILITY_SEED: chosen } = process.env;
 const seed = Number(chosen ?? (asked === undefined ? 1 : Date.now() % 1_000_000));
 const rounds = Number(asked ?? 4);
-// A round takes seconds, and a minute where others use the machine too.
+// A round takes seconds, or up to a minute on a busy machine.
 jest.setTimeout(Math.max(15, rounds) * 60_000);
 
-/** Each round ends one of these with kill -9. */
+/** Each round kills one of these with SIGKILL. */
 const victims = ['node and database', 'node', 'postmaster', 'backend'] as const;
 type Victim = (typeof victims)[number];
 
@@ -42,7 +42,7 @@ describe('kill -9 at random moments under write load', () => {
     dataDir = join(directory.path, 'data');
     node = await NodeProcess.on(dataDir, {
       ADMIN_PASSWORD: adminPassword,
-      // Many rounds take longer than a login lasts.
+      // A long run outlasts the default token lifetime.
       ACCESS_TOKEN_TTL: '1d',
       LOG_LEVEL: process.env.TEST_LOG_LEVEL ?? 'warn',
     });
@@ -80,15 +80,15 @@ describe('kill -9 at random moments under write load', () => {
     }
     if (victim.startsWith('node')) return node.start();
     await wait(pick.below(100));
-    // A backend that was killed is listed until its server has started again.
+    // A killed backend stays listed until its server has restarted.
     await eventually(
-      'PostgreSQL has started again',
+      'PostgreSQL has restarted',
       async () => !(await server.backends().catch(() => [struck])).includes(struck),
     );
     await node.untilReady();
   }
 
-  /** What the database holds is what the log gives, replayed from its first entry. */
+  /** Checks that the database matches a replay of the log from its first entry. */
   async function compareWithReplay(): Promise<void> {
     await replay.catchUp(dataDir);
     const [meta] = await server.query('SELECT applied_index, row_hash, audit_head_hash FROM raft_meta');
@@ -96,7 +96,7 @@ describe('kill -9 at random moments under write load', () => {
     expect(stored).toBe(replay.hashAt(Number(meta?.['applied_index'])));
   }
 
-  it('loses no acknowledged write, does none twice, and comes back to the same state without a hand', async () => {
+  it('loses no acknowledged write, applies none twice, and recovers the same state unattended', async () => {
     const struck = new Map<Victim, number>();
     let slowest = 0;
     for (let round = 0; round < rounds; round += 1) {
@@ -117,14 +117,15 @@ describe('kill -9 at random moments under write load', () => {
     const acknowledged = writers.reduce((sum, writer) => sum + writer.acknowledged, 0);
     const unanswered = writers.reduce((sum, writer) => sum + (writer.answers.get('none') ?? 0), 0);
     console.log(
-      `seed ${seed}: ${rounds} rounds (${[...struck].map(([victim, count]) => `${count} ${victim}`).join(', ')}), ${acknowledged} writes acknowledged, 0 lost, 0 twice, ` +
-        `${unanswered} requests without an answer and repeated, slowest return ${Math.round(slowest)} ms, ${replay.entries} entries replayed`,
+      `seed ${seed}: ${rounds} rounds (${[...struck].map(([victim, count]) => `${count} ${victim}`).join(', ')}), ` +
+        `${acknowledged} writes acknowledged, 0 lost, 0 duplicated, ${unanswered} requests retried after no ` +
+        `response, slowest recovery ${Math.round(slowest)} ms, ${replay.entries} entries replayed`,
     );
     expect(acknowledged).toBeGreaterThan(rounds * 5);
     expect(unanswered).toBeGreaterThan(rounds / 4);
   });
 
-  it('has in PostgreSQL the very rows of a replay from scratch, once it is stopped', async () => {
+  it('leaves exactly the rows in PostgreSQL that a full replay produces', async () => {
     await node.stop();
     const scratch = new Replay();
     await scratch.catchUp(dataDir);
@@ -137,7 +138,7 @@ describe('kill -9 at random moments under write load', () => {
     await postgres.stop();
   });
 
-  it('gives a repeated request its first outcome after a kill -9, an acceptance and a refusal', async () => {
+  it('returns the original outcome, accepted or rejected, for a request retried after kill -9', async () => {
     await node.start();
     await client.logIn();
     const once = (key: string) => ({ 'idempotency-key': key });
@@ -152,7 +153,8 @@ describe('kill -9 at random moments under write load', () => {
     await node.start();
     const again = [await create(), await taken()];
     expect(again.map(({ status }) => status)).toEqual([201, 409]);
-    // All but the key, which is shown once; and the name that was taken then is free by now.
+    // The same response except for the API key, which is shown only once. The rejection is repeated even though the
+    // name is now free.
     const { apiKey: _shownOnce, ...project } = firsts[0]?.body ?? {};
     expect(again[0]?.body).toEqual(project);
     expect(again[1]?.body['code']).toBe('name-taken');

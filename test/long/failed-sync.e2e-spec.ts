@@ -9,7 +9,7 @@ import { adminPassword } from '../support/remote-world';
 
 const preload = join(__dirname, '..', 'support', 'failing-sync.cjs');
 
-describe('a sync of the log that fails once', () => {
+describe('a failed fsync of the log', () => {
   const directory = temporaryDirectory();
   const order = () => join(directory.path, 'fail-next-sync');
   let node: NodeProcess;
@@ -37,7 +37,7 @@ describe('a sync of the log that fails once', () => {
     directory.remove();
   });
 
-  it('ends the process with code 1 and the reason on stderr; the next start has every acknowledged write', async () => {
+  it('exits with code 1 and the reason on stderr, and loses no acknowledged write', async () => {
     const acknowledged = () => writers.map((writer) => writer.acknowledged);
     for (const writer of writers) writer.start();
     await eventually('every writer has written', () => acknowledged().every((count) => count > 5));

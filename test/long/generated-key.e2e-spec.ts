@@ -24,13 +24,13 @@ beforeAll(async () => {
 afterAll(() => cluster.close());
 
 describe('a single node without SECRETS_KEYS', () => {
-  it('creates a key, says to back it up, and stores secrets', async () => {
+  it('creates a key, advises backing it up, and stores secrets', async () => {
     expect(node.log).toContain(`Created the encryption key for secrets in ${keyFile}\nBack up this file`);
     project = await SecretProject.create(cluster);
     expect(await project.read(node)).toBe('first');
   });
 
-  it('is restored on another machine with a warning, and serves its secrets with a copy of the key', async () => {
+  it('restores on another machine with a warning, and serves its secrets once it has a copy of the key', async () => {
     const backup = join(cluster.directory, 'backup.gz');
     writeFileSync(backup, (await backupOf(cluster, node)).bytes);
     const elsewhere = await ClusterOfProcesses.create({ size: 1 });

@@ -15,9 +15,9 @@ import { temporaryDirectory } from '../support/postgres-directory';
 import { answerOf } from '../support/raw-http';
 import { adminEmail, adminPassword } from '../support/remote-world';
 
-const authority = anAuthority('those who ask');
+const authority = anAuthority('clients');
 
-/** Files as the kubelet mounts a secret: links to a directory that is swapped by renaming one link. */
+/** Mimics how the kubelet mounts a Secret: symlinks into a directory that is swapped by renaming one symlink. */
 class MountedSecret {
   #edition = 0;
 
@@ -51,7 +51,7 @@ describe.each([0, 2])('a node with a certificate and %d read workers', (workers)
   let apiKey = '';
   let projectId = '';
   let token = '';
-  /** What those have heard who do not get on with the handshake: the others are tested meanwhile. */
+  /** What the clients with a stalled handshake received. They wait while the other tests run. */
   let slow: Promise<readonly string[]>;
 
   const ask = (method: string, path: string, body?: unknown, headers: Record<string, string> = {}): Promise<Answer> =>
@@ -115,7 +115,9 @@ describe.each([0, 2])('a node with a certificate and %d read workers', (workers)
     apiKey = project['apiKey'] ?? '';
     projectId = project['id'] ?? '';
     await made(`/v1/projects/${projectId}/configs`, {
-      ...{ key: 'app', schemaId: schema['id'], content: { port: 1 } },
+      key: 'app',
+      schemaId: schema['id'],
+      content: { port: 1 },
     });
   });
 
@@ -124,7 +126,7 @@ describe.each([0, 2])('a node with a certificate and %d read workers', (workers)
     directory.remove();
   });
 
-  it('answers reads on the fast path and everything else over TLS, and says so for the future', async () => {
+  it('serves fast-path reads and all other routes over TLS, with HSTS', async () => {
     for (const path of [`/v1/read/${apiKey}/app`, `/v1/read/${apiKey}/app?raw=true&minIndex=1`, '/v1/projects']) {
       const { status, headers } = await ask('GET', path);
       expect([path, status]).toEqual([path, 200]);
@@ -132,7 +134,7 @@ describe.each([0, 2])('a node with a certificate and %d read workers', (workers)
     }
   });
 
-  it('is followed by the client library, which is told of the private authority or finds it in NODE_EXTRA_CA_CERTS', async () => {
+  it('works with the SDK, given the private CA as an option or in NODE_EXTRA_CA_CERTS', async () => {
     const options = { urls: node.url.replace('http:', 'https:'), apiKey, app: 'secure', waitMs: patienceMs };
     const config = await connectClient({ ...options, tls: { ca: authority.ca } });
     expect(config.get('app')).toEqual({ port: 1 });
@@ -144,28 +146,29 @@ describe.each([0, 2])('a node with a certificate and %d read workers', (workers)
 
     const ca = join(directory.path, 'ca.crt');
     writeFileSync(ca, authority.ca);
-    // It closes nothing: a connection that is left open keeps no process alive.
+    // The program does not close the client: an open connection must not keep the process alive.
     const program = `require(process.argv[1]).connect(JSON.parse(process.argv[2]))
       .then((config) => console.log(config.get('app').port, config.status.source));`;
     const library = join(process.cwd(), 'dist', 'libs', 'client');
     const run = (env: NodeJS.ProcessEnv, more: object = {}) =>
       promisify(execFile)(process.execPath, ['-e', program, library, JSON.stringify({ ...options, ...more })], {
-        ...{ env, timeout: patienceMs },
+        env,
+        timeout: patienceMs,
       });
     expect((await run({ NODE_EXTRA_CA_CERTS: ca })).stdout).toBe('2 live\n');
-    await expect(run({}, { waitMs: 3_000 })).rejects.toThrow(/No node told the configs/);
+    await expect(run({}, { waitMs: 3_000 })).rejects.toThrow(/Could not load the configs from any node/);
   });
 
-  it('speaks TLS 1.2 and later only', async () => {
+  it('accepts only TLS 1.2 and later', async () => {
     const socket = await opened({ minVersion: 'TLSv1.2', maxVersion: 'TLSv1.2' });
     expect(socket.getProtocol()).toBe('TLSv1.2');
     socket.destroy();
-    // Level 0, or this side would refuse to ask.
+    // Security level 0, or the client itself would refuse these versions.
     const old = { minVersion: 'TLSv1', maxVersion: 'TLSv1.1', ciphers: 'DEFAULT@SECLEVEL=0' };
     await expect(opened(old)).rejects.toThrow();
   });
 
-  it('closes the connection of who sends plain HTTP, and goes on', async () => {
+  it('closes a connection that sends plain HTTP, and keeps serving', async () => {
     const socket = plain();
     socket.write('GET /health HTTP/1.1\r\nHost: a\r\n\r\n');
     expect(await heardOf(socket)).not.toMatch(/HTTP/);
@@ -178,24 +181,24 @@ describe.each([0, 2])('a node with a certificate and %d read workers', (workers)
     ['a folded header', 'X-A: b\r\n c\r\nTransfer-Encoding:\r\n chunked\r\nContent-Length: 1\r\n\r\na'],
     ['an unknown coding', 'Transfer-Encoding: gzip, identity\r\n\r\n'],
     ['a space before the colon', 'Content-Length : 4\r\n\r\nabcd'],
-    ['headers beyond 16 KiB', `X-A: ${'a'.repeat(20_000)}\r\n\r\n`],
-  ])('refuses a request with %s over TLS, and closes the connection', async (_what, rest) => {
+    ['headers over 16 KiB', `X-A: ${'a'.repeat(20_000)}\r\n\r\n`],
+  ])('rejects a request with %s over TLS, and closes the connection', async (_what, rest) => {
     const socket = await opened();
     socket.write(`POST /v1/auth/login HTTP/1.1\r\nHost: a\r\n${rest}GET /v1/smuggled HTTP/1.1\r\nHost: a\r\n\r\n`);
     const { status, head, body } = await answerOf(socket);
-    // 415 where the headers alone refuse it, before anything of a body is read.
+    // 415 if the headers alone get it rejected, before any body is read.
     expect([400, 415, 431]).toContain(status);
     expect(head).toMatch(/connection: close/i);
-    // One answer, and none to what followed.
+    // Only one response: the smuggled request gets none.
     expect(body.match(/HTTP\/1\.1/g)).toBeNull();
   });
 
-  it('shows a new certificate without a restart, refuses a bad pair with one line, and keeps what it had', async () => {
+  it('reloads its certificate without a restart, and logs one error and keeps the current pair if the new one is invalid', async () => {
     const open = await opened();
     const first = await shown();
     const next = authority.issue('127.0.0.1');
     secret.put(next);
-    const second = await eventually('the new one is shown', async () => {
+    const second = await eventually('the new certificate is served', async () => {
       const now = await shown();
       return now === first ? undefined : now;
     });
@@ -203,8 +206,8 @@ describe.each([0, 2])('a node with a certificate and %d read workers', (workers)
     expect((await answerOf(open)).status).toBe(200);
 
     secret.put({ cert: authority.issue('127.0.0.1').cert, key: next.key });
-    const refusals = () => node.output.split('\n').filter((line) => line.includes('the old ones stay'));
-    await eventually('it is refused', async () => refusals().length > 0);
+    const refusals = () => node.output.split('\n').filter((line) => line.includes('keeping the current ones'));
+    await eventually('the pair is rejected', async () => refusals().length > 0);
     expect(await shown()).toBe(second);
     expect(refusals()).toHaveLength(1);
     expect(refusals()[0]).toMatch(/^\{"level":50,/);
@@ -213,15 +216,15 @@ describe.each([0, 2])('a node with a certificate and %d read workers', (workers)
       /^config_guardian_certificate_refused\{use="api"\} (\S+)$/m.exec((await ask('GET', '/metrics')).body)?.[1];
     expect(await isRefused()).toBe('1');
     secret.put(authority.issue('127.0.0.1'));
-    await eventually('the next good one is shown', async () => (await shown()) !== second);
+    await eventually('the next valid certificate is served', async () => (await shown()) !== second);
     expect(await isRefused()).toBe('0');
   });
 
-  it('closes the connection of who does not finish the handshake', async () => {
+  it('closes a connection that does not finish the handshake', async () => {
     for (const heard of await slow) expect(heard).not.toMatch(/HTTP/);
   });
 
-  it('tells when its certificate expires', async () => {
+  it("reports its certificate's expiry as a metric", async () => {
     const { body } = await ask('GET', '/metrics');
     const [, seconds] = /^config_guardian_certificate_expiry_seconds\{use="api"\} (\S+)$/m.exec(body) ?? [];
     expect(Number(seconds) * 1000).toBe(Date.parse('2099-12-31T23:59:59Z'));

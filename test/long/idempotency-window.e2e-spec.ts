@@ -7,8 +7,8 @@ import { adminPassword } from '../support/remote-world';
 
 const windowLength = 40;
 
-/** One node that can be killed, with a window so short that a test can go past it. */
-describe('an Idempotency-Key over a crash and past the window', () => {
+/** Uses a single killable node with an idempotency window short enough for a test to exceed. */
+describe('an Idempotency-Key across a crash and beyond the window', () => {
   const directory = temporaryDirectory();
   let node: NodeProcess;
   let client: ApiClient;
@@ -45,20 +45,20 @@ describe('an Idempotency-Key over a crash and past the window', () => {
     await node.kill();
     await node.start();
   };
-  /** Without a version: executed again, it would make another one. */
+  /** An unconditional write, so executing it again would create another version. */
   const put = (path: string, content: number, key: string): Promise<Answer> =>
     client.send('PUT', path, { content }, { 'if-match': '*', 'idempotency-key': key });
   const versionOf = async (path: string): Promise<unknown> => (await client.ask('GET', path))['version'];
   const indexOf = ({ headers }: Answer): number => Number(headers.get('x-config-index'));
   const index = async (): Promise<number> => indexOf(await client.send('GET', configs));
 
-  /** Other changes, until the log stands at this index. */
+  /** Makes other changes until the log reaches this index. */
   async function passTime(until: number, path: string): Promise<void> {
     for (let n = 0; (await index()) < until; n++) await client.ask('PUT', path, { content: n, expectedVersion: n + 1 });
     expect(await index()).toBe(until);
   }
 
-  it('gives the first outcome after kill -9, executes once what was under way, and refuses another request', async () => {
+  it('returns the original outcome after kill -9, applies an in-flight request once, and rejects a different request', async () => {
     const [accepted, rejected, busy] = [await aConfig(), await aConfig(), await aConfig()];
     const first = await put(accepted, 1, 'crash');
     expect([first.status, first.body['version']]).toEqual([200, 2]);
@@ -76,14 +76,14 @@ describe('an Idempotency-Key over a crash and past the window', () => {
     expect([again.status, again.body]).toEqual([200, first.body]);
     expect(await versionOf(accepted)).toBe(2);
     expect(await put(accepted, 2, 'crash')).toMatchObject({ status: 422, body: { code: 'idempotency-mismatch' } });
-    // The version that it expected is there by now; what was decided stays decided.
+    // The expected version exists by now, but the original rejection stands.
     expect(await early()).toMatchObject(conflict);
     expect(await versionOf(rejected)).toBe(2);
     expect(await put(busy, 1, 'under-way')).toMatchObject({ status: 200, body: { version: 2 } });
     expect(await versionOf(busy)).toBe(2);
   });
 
-  it('holds to the end of the window, over a crash, and no further', async () => {
+  it('is remembered until the end of the window, even across a crash, and no longer', async () => {
     const [path, busy] = [await aConfig(), await aConfig()];
     const first = await put(path, 1, 'window');
     const appliedAt = Number(first.body['modIndex']);
@@ -92,12 +92,12 @@ describe('an Idempotency-Key over a crash and past the window', () => {
     const last = await put(path, 1, 'window');
     expect([last.status, last.body]).toEqual([200, first.body]);
     await client.ask('PATCH', configs.replace('/configs', ''), { description: 'one more' });
-    // Forgotten, the key names a new request.
+    // Once the key has expired, the request counts as new.
     expect(await put(path, 1, 'window')).toMatchObject({ status: 200, body: { version: 3 } });
     expect(await versionOf(path)).toBe(3);
   });
 
-  it('is forgotten at the same index by a node that was killed since; an expected version still guards', async () => {
+  it('expires at the same index after a crash, while expectedVersion still prevents a repeat', async () => {
     const [path, busy] = [await aConfig(), await aConfig()];
     const guarded = () =>
       client.send('PUT', path, { content: 1, expectedVersion: 1 }, { 'idempotency-key': 'guarded' });

@@ -13,7 +13,7 @@ const CHILD = join(__dirname, '..', '..', 'libs', 'raft-node', 'test', 'writing-
 const SETTINGS = { segmentBytes: 256 << 10, keptEntries: 256 };
 const KILLS = Number(process.env.WAL_KILLS ?? 8);
 
-describe('the log in its own thread, on the operating system', () => {
+describe('the log on a worker thread and a real file system', () => {
   let world: ReturnType<typeof aTemporaryDirectory>;
   let entryPoint: string;
   let raftNode: typeof Library;
@@ -51,7 +51,7 @@ describe('the log in its own thread, on the operating system', () => {
     return new Map(readdirSync(directory).map((name) => [name, digest(name)]));
   }
 
-  /** The acknowledgements that a child printed before it was killed at a random moment. */
+  /** Returns the acknowledgements that a child printed before it was killed at a random moment. */
   async function acknowledgedByAKilledChild(): Promise<Map<number, string>> {
     const child = spawn(process.execPath, [CHILD, entryPoint, data, JSON.stringify(SETTINGS)], {
       stdio: ['ignore', 'pipe', 'inherit'],
@@ -70,7 +70,7 @@ describe('the log in its own thread, on the operating system', () => {
     return new Map(lines.map((line) => [Number(line.slice(0, line.indexOf(' '))), line.slice(line.indexOf(' ') + 1)]));
   }
 
-  /** The acknowledged entries that the log does not have. */
+  /** Finds the acknowledged entries that are missing from the log. */
   async function lostOf(acknowledged: ReadonlyMap<number, string>) {
     const log = await open();
     const consumer = new RecordingConsumer();
@@ -84,7 +84,7 @@ describe('the log in its own thread, on the operating system', () => {
     return { lost: [...acknowledged].filter(([index, text]) => held.get(index) !== text), consumer, log };
   }
 
-  it('writes nothing after a pause in which another took its directory, and acknowledges only what that one has', async () => {
+  it('writes nothing after a pause in which another process took its lock, and acknowledges only what is on disk', async () => {
     const child = spawn(process.execPath, [CHILD, entryPoint, data, JSON.stringify(SETTINGS)], {
       stdio: ['ignore', 'pipe', 'pipe'],
     });
@@ -105,16 +105,16 @@ describe('the log in its own thread, on the operating system', () => {
     expect(errors).toContain(`was taken by process ${process.pid}`);
     expect(contentOf(data)).toEqual(before);
     unlock();
-    // The child may have acknowledged after the pause what was committed before it.
+    // After the pause, the child may still acknowledge entries that were committed before it.
     const acknowledged = linesOf(output);
     const { lost, log } = await lostOf(acknowledged);
     expect(lost).toEqual([]);
     await log.stop();
   });
 
-  it('has every acknowledged proposal after each kill -9, once, in order, and opens without a hand', async () => {
+  it('keeps every acknowledged proposal exactly once and in order after each kill -9, and reopens unattended', async () => {
     const acknowledged = new Map<number, string>();
-    // On a slow disk, some children are killed before they acknowledge anything, so that more rounds are needed.
+    // On a slow disk, some children are killed before they acknowledge anything, so more rounds may be needed.
     for (let round = 0; round < KILLS || acknowledged.size <= KILLS * 10; round += 1) {
       for (const [index, text] of await acknowledgedByAKilledChild()) acknowledged.set(index, text);
     }
@@ -128,7 +128,7 @@ describe('the log in its own thread, on the operating system', () => {
     await log.stop();
   });
 
-  it('releases segments, reads on after a restart, and refuses a database that fell behind', async () => {
+  it('releases segments, resumes after a restart, and rejects a consumer that is too far behind', async () => {
     const log = await open();
     const consumer = new RecordingConsumer();
     await log.start(consumer);
@@ -148,7 +148,7 @@ describe('the log in its own thread, on the operating system', () => {
     await again.stop();
   });
 
-  it('tells of damage with the file and the offset, across the threads', async () => {
+  it('reports corruption with the file and offset across the thread boundary', async () => {
     const log = await open();
     await log.start(new RecordingConsumer());
     await log.propose(Buffer.from('x'.repeat(300)));
@@ -162,10 +162,10 @@ describe('the log in its own thread, on the operating system', () => {
     closeSync(file);
     const refusal = await open().catch((error: unknown) => error);
     expect(refusal).toBeInstanceOf(raftNode.LogDamaged);
-    expect(String(refusal)).toMatch(/0000000000000001\.wal at byte \d+: .*good one follows/);
+    expect(String(refusal)).toMatch(/0000000000000001\.wal at byte \d+: .*valid one follows/);
   });
 
-  it('does not open twice', async () => {
+  it('cannot be opened twice', async () => {
     const log = await open();
     await expect(open()).rejects.toThrow(raftNode.DirectoryInUse);
     await log.stop();

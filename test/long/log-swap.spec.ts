@@ -28,7 +28,7 @@ class Crash extends Error {}
 const isCrash = (error: unknown): boolean =>
   error instanceof Crash || (error instanceof Error && error.cause instanceof Crash);
 
-/** A file system that fails before its n-th step, and does nothing afterwards. */
+/** A file system that crashes before its n-th operation and fails every later one. */
 class Crashing {
   steps = 0;
   constructor(private readonly dieBefore: number) {}
@@ -67,7 +67,7 @@ class Crashing {
   }
 }
 
-describe('a log and a database that are replaced together', () => {
+describe('swapping a log and a database together', () => {
   let database: TestDatabase;
   let source: DataSource;
   let directory: string;
@@ -138,7 +138,7 @@ describe('a log and a database that are replaced together', () => {
     return clusterId;
   }
 
-  it('are both the old ones or both the new ones after a crash at any step', async () => {
+  it('leaves both old or both new after a crash at any step', async () => {
     const outcomes: string[] = [];
     for (let steps = 0; ; steps += 1) {
       await renew();
@@ -155,7 +155,7 @@ describe('a log and a database that are replaced together', () => {
     expect(readdirSync(directory).sort()).toEqual(['log', expect.stringMatching(/^log\.before-/)]);
   });
 
-  it('are so when the crash is followed by crashes while it is mended', async () => {
+  it('stays consistent when recovery itself crashes', async () => {
     await renew();
     const total = new Crashing(Infinity);
     await swap(total);
@@ -174,13 +174,13 @@ describe('a log and a database that are replaced together', () => {
     }
   });
 
-  it('begin where there was no log', async () => {
+  it('works when there was no previous log', async () => {
     expect(await swap(new Crashing(Infinity))).toBe('done');
     expect(await whole()).toBe(next.clusterId);
     expect(readdirSync(directory)).toEqual(['log']);
   });
 
-  it('are left alone when the database belongs to neither, because it may be the wrong one', async () => {
+  it('changes nothing if the database matches neither log, because it may be the wrong database', async () => {
     await renew();
     await swap(new Crashing(Infinity));
     cpSync(log, `${log}.next`, { recursive: true });
@@ -189,7 +189,7 @@ describe('a log and a database that are replaced together', () => {
     expect(existsSync(`${log}.next`)).toBe(true);
   });
 
-  it('are not mended while another process replaces them', async () => {
+  it('is not recovered while another process is swapping', async () => {
     await renew();
     cpSync(template, `${log}.next`, { recursive: true });
     const unlock = await new RealFileSystem().lock(directory);

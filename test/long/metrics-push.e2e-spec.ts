@@ -28,12 +28,12 @@ afterAll(async () => {
 
 async function newest() {
   const seen = receiver.metrics.length;
-  await eventually('two more have come', () => receiver.metrics.length >= seen + 2);
+  await eventually('two more exports arrive', () => receiver.metrics.length >= seen + 2);
   return new Map(receiver.metrics.at(-1)?.map((metric) => [metric.name, metric]));
 }
 
 describe('metrics over OTLP', () => {
-  it('are those of /metrics, by the same names', async () => {
+  it('have the same names as in /metrics', async () => {
     const text = await (await fetch(`${node.url}/metrics`)).text();
     const names = [...text.matchAll(/^# TYPE (\S+) /gm)].map(([, name]) => name);
     expect(names.length).toBeGreaterThan(50);
@@ -42,11 +42,11 @@ describe('metrics over OTLP', () => {
     expect(receiver.spans).toEqual([]);
   });
 
-  it('are sent although another variable of OpenTelemetry has an unknown value, of which the log warns once', () => {
-    expect(node.output.match(/OTEL_TRACES_SAMPLER: got .* It is passed over\./g)).toHaveLength(1);
+  it('are exported despite an invalid OpenTelemetry variable, which is logged once', () => {
+    expect(node.output.match(/OTEL_TRACES_SAMPLER: got .* The value is ignored\./g)).toHaveLength(1);
   });
 
-  it('have counters and histograms that add up', async () => {
+  it('have consistent counters and histograms', async () => {
     const metrics = await newest();
     const sync = metrics.get('config_guardian_log_sync_duration_seconds')?.histogram;
     const [point] = sync?.dataPoints ?? [];
@@ -61,7 +61,7 @@ describe('metrics over OTLP', () => {
     ['config_guardian_raft_knows_leader', 1],
     ['config_guardian_serving', 1],
     ['config_guardian_raft_peer_lag_entries', 0],
-  ])('%s is %d on a node that is well', async (name, value) => {
+  ])('report %s as %d on a healthy node', async (name, value) => {
     expect((await newest()).get(name)?.gauge?.dataPoints.map(({ asDouble }) => asDouble)).toEqual([value]);
   });
 
@@ -70,32 +70,32 @@ describe('metrics over OTLP', () => {
     'config_guardian_data_directory_size_bytes',
     'config_guardian_log_bytes',
     'config_guardian_database_pool_connections',
-  ])('%s is told', async (name) => {
+  ])('include %s', async (name) => {
     expect((await newest()).get(name)?.gauge?.dataPoints.some(({ asDouble = 0 }) => asDouble > 0)).toBe(true);
   });
 
-  it('away, cost the node nothing but one line', async () => {
+  it('log one warning and keep the node ready while the receiver is unavailable', async () => {
     receiver.status = 503;
-    await eventually('it is told', () => node.output.includes('metrics cannot be sent'));
+    await eventually('the failure is logged', () => node.output.includes('failed to export metrics'));
     const circuit = async (): Promise<string | undefined> =>
       /^config_guardian_circuit_state\{to="otlp",use="metrics"\} (\d)$/m.exec(
         await (await fetch(`${node.url}/metrics`)).text(),
       )?.[1];
-    await eventually('it is not asked any more', async () => (await circuit()) === '2');
-    expect(node.output.match(/metrics cannot be sent/g)).toHaveLength(1);
+    await eventually('the circuit is open', async () => (await circuit()) === '2');
+    expect(node.output.match(/failed to export metrics/g)).toHaveLength(1);
     await node.untilReady();
     receiver.status = 200;
     expect((await newest()).size).toBeGreaterThan(50);
     expect(await circuit()).toBe('0');
   });
 
-  it('are sent to one whose answer has no end, which is not listened to', async () => {
+  it("are exported without reading a receiver's endless response", async () => {
     receiver.isEndless = true;
     const said = receiver.saidBytes;
     const sent = receiver.metrics.length;
     await eventually('some were sent', () => receiver.metrics.length >= sent + 5);
     receiver.isEndless = false;
-    // What fits into the buffers of a connection, for each.
+    // At most a connection's buffers per export.
     expect(receiver.saidBytes - said).toBeLessThan((receiver.metrics.length - sent) * 16 * 1024 ** 2);
     expect((await newest()).size).toBeGreaterThan(50);
   });

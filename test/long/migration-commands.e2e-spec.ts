@@ -8,7 +8,7 @@ import { createTestDatabase } from '../support/postgres';
 import type { TestDatabase } from '../support/postgres';
 import { temporaryDirectory } from '../support/postgres-directory';
 
-describe('the migration commands, installed without the packages of development', () => {
+describe('the migration commands, in an install without dev dependencies', () => {
   const directory = temporaryDirectory();
   const installed = join(directory.path, 'installed');
   const dataDir = join(directory.path, 'data');
@@ -27,7 +27,7 @@ describe('the migration commands, installed without the packages of development'
     directory.remove();
   });
 
-  /** Without the directories of this checkout's programs, which npm has put in front for the tests. */
+  /** Removes this checkout's node_modules directories, which npm prepends to PATH for the tests. */
   const PATH = (process.env['PATH'] ?? '')
     .split(':')
     .filter((place) => !place.includes('node_modules'))
@@ -40,17 +40,17 @@ describe('the migration commands, installed without the packages of development'
       );
     });
 
-  it('run and revert them in the database of DATABASE_URL', async () => {
+  it('run and revert migrations in the database at DATABASE_URL', async () => {
     const at = { DATABASE_URL: database.url };
     const ran = { code: 0, output: expect.stringMatching(/^Ran CreateTables1795300000000, .*\.\n$/) };
     expect(await run('migration:run', at)).toEqual(ran);
-    expect(await run('migration:run', at)).toEqual({ code: 0, output: 'There was nothing to run.\n' });
+    expect(await run('migration:run', at)).toEqual({ code: 0, output: 'No pending migrations.\n' });
     const { code, output } = await run('migration:revert', at);
     expect({ code, output }).toEqual({ code: 0, output: expect.stringMatching(/^Reverted \w+\d{13}\.\n$/) });
     expect(await run('migration:run', at)).toEqual({ code: 0, output: output.replace('Reverted', 'Ran') });
   });
 
-  it('find the embedded database of a node, and leave it alone while the node runs', async () => {
+  it("find a node's embedded database, and leave it alone while the node is running", async () => {
     const at = { DATA_DIR: dataDir };
     expect(await run('migration:revert', at)).toEqual({
       code: 2,
@@ -60,10 +60,10 @@ describe('the migration commands, installed without the packages of development'
     await node.start();
     expect(await run('migration:revert', at)).toEqual({ code: 1, output: expect.stringMatching(/node/) });
     await node.stop();
-    expect(await run('migration:run', at)).toEqual({ code: 0, output: 'There was nothing to run.\n' });
-    // As upgrade.md has it for the package: in the folder of `data`, where npm knows no such script.
+    expect(await run('migration:run', at)).toEqual({ code: 0, output: 'No pending migrations.\n' });
+    // As upgrade.md describes for the package: run from the parent of `data`, where the npm script is not available.
     const command = join(installed, 'dist', 'apps', 'server', 'src', 'migration-command.js');
     const { stdout } = await promisify(execFile)(process.execPath, [command, 'run'], { cwd: directory.path, env: {} });
-    expect(stdout).toBe('There was nothing to run.\n');
+    expect(stdout).toBe('No pending migrations.\n');
   });
 });

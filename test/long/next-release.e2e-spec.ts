@@ -8,10 +8,10 @@ import { createTestDatabase } from '../support/postgres';
 import type { TestDatabase } from '../support/postgres';
 import { temporaryDirectory } from '../support/postgres-directory';
 
-/** For a start and for all questions, on a busy machine. */
+/** The timeout for startup and all requests, allowing for a busy machine. */
 const patienceMs = 240_000;
 
-describe.each(releaseNames)('a build with more columns and what release %s stored', (name) => {
+describe.each(releaseNames)('a build with extra columns, on data from release %s', (name) => {
   const release = new Release(name);
   const directory = temporaryDirectory();
   let database: TestDatabase | undefined;
@@ -30,14 +30,14 @@ describe.each(releaseNames)('a build with more columns and what release %s store
   }
 
   it(
-    'opens the data directory, whose rows still give the hash that was stored with them, and fills a read worker',
+    'opens the data directory with a matching state hash, and populates a read worker',
     async () => {
       const dataDir = join(directory.path, 'data');
       release.unpackTo(dataDir);
       const url = await started(dataDir, { READ_WORKERS: '1' });
       expect(await release.changedAnswers(url)).toEqual({});
-      // A worker tells now and then how much it has answered.
-      await eventually('the worker has answered', async () => {
+      // Workers report their counts periodically.
+      await eventually('the worker has served a read', async () => {
         const metrics = await (await fetch(`${url}/metrics`)).text();
         return /^config_guardian_read_worker_answers_total [1-9]/m.test(metrics);
       });
@@ -46,7 +46,7 @@ describe.each(releaseNames)('a build with more columns and what release %s store
   );
 
   it(
-    'restores the backup to the state that it was taken of',
+    'restores the backup to its original state',
     async () => {
       database = await createTestDatabase();
       const url = await started(join(directory.path, 'restored'), { DATABASE_URL: database.url });

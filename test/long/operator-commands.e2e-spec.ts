@@ -14,7 +14,7 @@ import type { TestDatabase } from '../support/postgres';
 import { temporaryDirectory } from '../support/postgres-directory';
 import { adminEmail } from '../support/world';
 
-describe('on the machine of a node', () => {
+describe("operator commands on a node's machine", () => {
   const directory = temporaryDirectory();
   let database: TestDatabase;
   let dataDir: string;
@@ -23,7 +23,7 @@ describe('on the machine of a node', () => {
 
   beforeAll(async () => {
     database = await createTestDatabase();
-    // The address of a socket has room for 107 bytes.
+    // Deliberately longer than the 107 bytes that a socket path allows.
     dataDir = join(directory.path, 'a-long-name-'.repeat(10), 'data');
     node = await NodeProcess.on(dataDir, { DATABASE_URL: database.url });
     await node.start();
@@ -45,15 +45,15 @@ describe('on the machine of a node', () => {
   const kept = (): string => readFileSync(join(dataDir, 'admin-password'), 'utf8').trim();
 
   describe('reset-password', () => {
-    it('lets in the only administrator, who has tried the old one too often, and ends their logins', async () => {
+    it('unlocks the only administrator after too many failed logins, and ends their sessions', async () => {
       const { body: before } = await logIn(kept());
       for (let n = 0; n < 10; n++) expect((await logIn('forgotten')).status).toBe(401);
       expect((await logIn(kept())).body.code).toBe('rate-limited');
       const { code, output } = await reset([]);
-      const [, password = ''] = /^New password of admin@example.com, an administrator: (\S{24})$/m.exec(output) ?? [];
+      const [, password = ''] = /^New password for admin@example.com, an administrator: (\S{24})$/m.exec(output) ?? [];
       expect({ code, output }).toEqual({
         code: 0,
-        output: expect.stringContaining(`have ended.\n${join(dataDir, 'admin-password')} is not changed.`),
+        output: expect.stringContaining(`have been ended.\n${join(dataDir, 'admin-password')} was not updated.`),
       });
       expect((await logIn(kept())).status).toBe(401);
       await client.logIn(adminEmail, password);
@@ -61,14 +61,14 @@ describe('on the machine of a node', () => {
       expect((await client.send('POST', '/v1/auth/refresh', { refreshToken })).status).toBe(401);
     });
 
-    it('takes the new password from a pipe, by the rules, and is on record as done on this machine', async () => {
+    it('reads the password from stdin, validates it, and records the node in the audit log', async () => {
       expect(await reset([adminEmail, '--password-stdin'], 'short\n')).toEqual({
         code: 1,
         output: 'Nothing was changed. /password: must have 8 to 128 characters\n',
       });
       const isRaised = async () =>
         (await client.ask<{ clusterVersion: number }>('GET', '/v1/cluster')).clusterVersion > 1 || undefined;
-      await eventually('the cluster uses what this release brings', isRaised);
+      await eventually('the cluster version is raised', isRaised);
       const chosen = await reset([adminEmail.toUpperCase(), '--password-stdin'], 'chosen by the operator\n');
       expect(chosen).toEqual({ code: 0, output: expect.not.stringContaining('chosen by') });
       await client.logIn(adminEmail, 'chosen by the operator');
@@ -79,35 +79,35 @@ describe('on the machine of a node', () => {
       ]);
     });
 
-    it('says who the administrators are when it does not know the user', async () => {
+    it('lists the administrators when the user is unknown', async () => {
       const output =
-        'Nothing was changed. Nobody has the e-mail ada@nowhere. The administrators are admin@example.com.\n';
+        'Nothing was changed. No user has the email address ada@nowhere. The administrators are admin@example.com.\n';
       expect(await reset(['ada@nowhere'])).toEqual({ code: 1, output });
       const root = { email: 'root@example.com', password: 'another administrator', isAdmin: true };
       await client.ask('POST', '/v1/users', root);
       expect(await reset([])).toEqual({
         code: 1,
-        output: expect.stringMatching(/Whose\? The administrators are .*root@example.com/),
+        output: expect.stringMatching(/Specify an email address\. The administrators are .*root@example.com/),
       });
     });
 
-    it('takes no password as an argument', async () => {
+    it('rejects a password passed as an argument', async () => {
       const refused = await reset([adminEmail, 'seen by everybody']);
       expect(refused).toEqual({ code: 2, output: expect.stringMatching(/^Usage: /) });
     });
 
-    itUnless(withoutRoot ?? withoutPassage(), 'is for the account of the node and for root', () => {
+    itUnless(withoutRoot ?? withoutPassage(), "can only be run by the node's user or root", () => {
       const { status, stderr } = spawnSync(process.execPath, ['dist/apps/server/src/reset-password.js'], {
         env: { DATA_DIR: dataDir },
         encoding: 'utf8',
         uid: 65_534,
         gid: 65_534,
       });
-      expect({ status, stderr }).toEqual({ status: 2, stderr: expect.stringContaining('this account may not') });
+      expect({ status, stderr }).toEqual({ status: 2, stderr: expect.stringContaining('this user cannot read') });
     });
   });
 
-  it('a second node in the same data directory ends, and says only that the directory is in use', async () => {
+  it('a second node in the same data directory exits with a single "in use" error', async () => {
     const second = await NodeProcess.on(dataDir, { DATABASE_URL: database.url });
     second.launch();
     expect(await second.ended()).toEqual({ code: 1, signal: null });
@@ -117,11 +117,11 @@ describe('on the machine of a node', () => {
     twice.launch();
     expect(await twice.ended()).toEqual({ code: 1, signal: null });
     expect(twice.output).toBe(
-      `The node could not start: this node already runs (process ${node.pid}), with its data in ${dataDir}.\n`,
+      `The node could not start: this node is already running (process ${node.pid}), with its data in ${dataDir}.\n`,
     );
   });
 
-  it('a node that starts while the one before it still leaves can be asked for a new password', async () => {
+  it('reset-password works on a node that started while its predecessor was still shutting down', async () => {
     await node.stop();
     const leaving = createServer((connection) => connection.destroy()).listen(join(directory.path, 'socket'));
     await once(leaving, 'listening');
@@ -131,26 +131,26 @@ describe('on the machine of a node', () => {
     await met;
     leaving.close();
     await node.untilReady();
-    await eventually('it can be asked', async () => (await reset([adminEmail])).code === 0);
+    await eventually('reset-password succeeds', async () => (await reset([adminEmail])).code === 0);
   });
 
-  it('a node that starts names no password that is not the one, and how to get another', async () => {
+  it('the startup banner says when the configured password is outdated, and how to reset it', async () => {
     await node.stop();
     node = await NodeProcess.on(dataDir, { DATABASE_URL: database.url, ADMIN_PASSWORD: 'of another node' });
     await node.start();
-    const told = await eventually('it says how to log in', () => /Log in as +(.*)\n/.exec(node.output)?.[1]);
+    const told = await eventually('the login hint is printed', () => /Log in as +(.*)\n/.exec(node.output)?.[1]);
     expect(told).toBe(
-      `${adminEmail} (the password in ADMIN_PASSWORD or ${join(dataDir, 'admin-password')} is not the right one; ` +
-        'config-guardian reset-password sets a new password)',
+      `${adminEmail} (the password in ADMIN_PASSWORD or ${join(dataDir, 'admin-password')} is incorrect; ` +
+        'run config-guardian reset-password to set a new password)',
     );
   });
 
-  describe('a command with the wrong environment makes nothing, and says what it looked for and where', () => {
+  describe('a command with wrong settings creates nothing and says what is missing', () => {
     it.each([
-      ['recover', [], /there is no \S+missing/],
-      ['reset-password', [], /there is no \S+missing/],
+      ['recover', [], /missing does not exist/],
+      ['reset-password', [], /missing does not exist/],
       ['restore', [__filename], /Nothing was changed/],
-      ['restore', [__dirname], /long is a folder\. Name the backup in it\./],
+      ['restore', [__dirname], /long is a directory\. Specify a backup file\./],
     ] as const)('%s', async (entry, given, reason) => {
       const missing = join(directory.path, 'missing');
       const { code, output } = await new OperatorCommand(entry, given, { DATA_DIR: missing }).ended;
@@ -159,7 +159,7 @@ describe('on the machine of a node', () => {
       expect(existsSync(missing)).toBe(false);
     });
 
-    it('without the DATABASE_URL of the node, and while it runs', async () => {
+    it("recover without the node's DATABASE_URL, or while the node is running", async () => {
       const before = readdirSync(dataDir);
       const recover = (variables: object) =>
         new OperatorCommand('recover', [], { DATA_DIR: dataDir, ...variables }).ended;
@@ -169,7 +169,10 @@ describe('on the machine of a node', () => {
         output: expect.stringContaining('Stop the node first'),
       });
       await node.stop();
-      expect(await reset([])).toEqual({ code: 1, output: expect.stringMatching(/^No node answers in .*Start it/) });
+      expect(await reset([])).toEqual({
+        code: 1,
+        output: expect.stringMatching(/^No node is listening in .*start the node/),
+      });
       expect(readdirSync(dataDir)).toEqual(before);
     });
   });

@@ -6,7 +6,7 @@ import type { RemoteWorld, Session } from '../support/remote-world';
 import type { World } from '../support/world';
 import { adminEmail, adminPassword, aWorld } from '../support/world';
 
-/** The config `app` of one cluster, as its administrator and its clients reach it. */
+/** One cluster's `app` config, with the credentials of its administrator and its clients. */
 interface Place {
   readonly world: RemoteWorld;
   readonly admin: Pick<Session, 'accessToken'>;
@@ -14,7 +14,7 @@ interface Place {
   readonly apiKey: string;
 }
 
-/** What a client keeps of the newest change that it read. */
+/** What a client remembers about the latest change that it read. */
 interface Kept {
   readonly index: string;
   readonly etags: readonly string[];
@@ -29,7 +29,7 @@ async function change({ world, admin, ...place }: Place, content: unknown): Prom
   return put.send({ content }).expect(200);
 }
 
-/** Several changes, so that the same number of them leads to the same index where both began with one. */
+/** Makes a fixed number of changes, so that two clusters with the same starting index would end at the same index. */
 async function changed(place: Place, name: string): Promise<Kept> {
   for (let n = 1; n <= 5; n++) await change(place, { [name]: n });
   const [one, all] = [await read(place).expect(200), await place.world.http('get', `/v1/read/${place.apiKey}`)];
@@ -41,10 +41,10 @@ interface Pair {
   close(): Promise<void>;
 }
 
-/** An index of another cluster is waited for until the request ends. */
+/** A read with another cluster's index waits until the request times out. */
 const variables = { REQUEST_TIMEOUT: '10s' };
 
-/** Two clusters into which the same backup was restored. */
+/** Two clusters restored from the same backup. */
 async function restoredTwice(): Promise<Pair> {
   const worlds: World[] = [];
   const another = async (): Promise<World> => {
@@ -78,7 +78,7 @@ async function restoredTwice(): Promise<Pair> {
   };
 }
 
-/** Two clusters that began with nothing, whose read workers answer too. */
+/** Two independently created clusters, with read workers. */
 async function begunAnew(): Promise<Pair> {
   const nodes = [await NodeWithWorkers.start(variables), await NodeWithWorkers.start(variables)] as const;
   const placeOf = (node: NodeWithWorkers): Place => {
@@ -94,11 +94,11 @@ async function begunAnew(): Promise<Pair> {
 }
 
 describe.each([
-  ['with the same backup', restoredTwice],
-  ['that began with nothing', begunAnew],
+  ['restored from the same backup', restoredTwice],
+  ['created independently', begunAnew],
 ])('two clusters %s', (_which, begin) => {
   let pair: Pair;
-  /** Both ways: what one of them gave is ahead of the other, and what the other gave is behind. */
+  /** Test both directions: one cluster's index is ahead of the other's, and the other's is behind. */
   let clients: readonly { readonly kept: Kept; readonly at: Place }[];
 
   beforeAll(async () => {
@@ -112,7 +112,7 @@ describe.each([
   });
   afterAll(() => pair.close());
 
-  it('take no ETag of each other, neither for what was read nor for what is to be written', async () => {
+  it("reject each other's ETags for both reads and writes", async () => {
     for (const { kept, at } of clients) {
       const [ofOne = '', ofAll = ''] = kept.etags;
       await read(at).set('If-None-Match', ofOne).expect(200);
@@ -122,7 +122,7 @@ describe.each([
     }
   });
 
-  it.each(['', '&consistency=local'])('take no minIndex and no waitIndex of each other %s', async (consistency) => {
+  it.each(['', '&consistency=local'])("reject each other's minIndex and waitIndex %s", async (consistency) => {
     for (const { kept, at } of clients) {
       const [min, wait] = [`?minIndex=${kept.index}${consistency}`, `?waitIndex=${kept.index}&wait=5s${consistency}`];
       problemIn(await read(at, wait), 503, 'index-not-reached');
@@ -131,7 +131,7 @@ describe.each([
   });
 
   it.each(['', '?consistency=local'])(
-    'begin a stream with all values for who comes from the other %s',
+    "resync a stream that resumes from the other cluster's index %s",
     async (query) => {
       for (const { kept, at } of clients) {
         const url = `${at.world.url}/v1/watch/${at.apiKey}${query}`;
@@ -147,7 +147,7 @@ describe.each([
     },
   );
 
-  it('go on honouring what they gave themselves', async () => {
+  it('still accept their own ETags and indexes', async () => {
     for (const at of pair.places) {
       const { index, etags } = await changed(at, 'own');
       await read(at)

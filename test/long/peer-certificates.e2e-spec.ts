@@ -9,10 +9,10 @@ import { temporaryDirectory } from '../support/postgres-directory';
 import { adminPassword } from '../support/remote-world';
 
 const host = '127.0.0.1';
-const authority = anAuthority('the members');
+const authority = anAuthority('peers');
 
-/** What a node shows to the other members is replaced under it, as `https.e2e-spec.ts` does with what clients see. */
-describe('a node with a certificate for its peers', () => {
+/** Replaces a running node's peer certificate, as `https.e2e-spec.ts` does with the API certificate. */
+describe('a node with a peer certificate', () => {
   const directory = temporaryDirectory();
   const path = (file: string): string => join(directory.path, 'tls', file);
   const visitor = authority.issue(host);
@@ -23,7 +23,7 @@ describe('a node with a certificate for its peers', () => {
     for (const [part, text] of Object.entries(pair)) writeFileSync(path(part), text);
   }
 
-  /** The fingerprint of what it shows to a member; a text when it lets nobody in. */
+  /** Returns the fingerprint of the certificate served to peers, or "none: ..." if the handshake fails. */
   const shown = (): Promise<string> =>
     new Promise((resolve) => {
       const socket = connect({ host, port, ...visitor }, () => {
@@ -43,8 +43,12 @@ describe('a node with a certificate for its peers', () => {
     put(authority.issue(host));
     port = await freePort();
     node = await NodeProcess.onTestServer(join(directory.path, 'data'), {
-      ...{ ADMIN_PASSWORD: adminPassword, LOG_LEVEL: 'info', CLUSTER_SECRET: 'a secret that is long enough' },
-      ...{ RAFT_LISTEN: `${host}:${port}`, RAFT_TLS_CERT: path('cert'), RAFT_TLS_KEY: path('key') },
+      ADMIN_PASSWORD: adminPassword,
+      LOG_LEVEL: 'info',
+      CLUSTER_SECRET: 'a secret that is long enough',
+      RAFT_LISTEN: `${host}:${port}`,
+      RAFT_TLS_CERT: path('cert'),
+      RAFT_TLS_KEY: path('key'),
       RAFT_TLS_CA: path('ca'),
     });
     await node.start();
@@ -55,30 +59,33 @@ describe('a node with a certificate for its peers', () => {
     directory.remove();
   });
 
-  it('shows a new one without a restart', async () => {
+  it('serves a new certificate without a restart', async () => {
     const first = await shown();
     expect([first.startsWith('none'), await metric('certificate_refused')]).toEqual([false, 0]);
     put(authority.issue(host, { until: '20981231235959Z' }));
-    await eventually('the new one is shown', async () => (await shown()) !== first);
+    await eventually('the new certificate is served', async () => (await shown()) !== first);
     expect((await metric('certificate_expiry_seconds')) * 1000).toBe(Date.parse('2098-12-31T23:59:59Z'));
-    await eventually('it is told', () => lines('RAFT_TLS_CERT: a new certificate is used').length === 1);
+    await eventually('the reload is logged', () => lines('RAFT_TLS_CERT: loaded a new certificate').length === 1);
   });
 
   it.each([
     ['has expired', authority.issue(host, { until: '20210101000000Z' })],
-    ['does not fit its key', { cert: authority.issue(host).cert }],
+    ['does not match its key', { cert: authority.issue(host).cert }],
     ['has an empty key', { key: '' }],
     ['is half written', { cert: authority.issue(host).cert.slice(0, 300) }],
-    ['comes with half an authority', { ca: authority.ca + anAuthority('another').ca.slice(0, 300) }],
-  ])('keeps what it has, with an error and a metric, when the new one %s, and takes the next', async (_what, bad) => {
-    const [before, refused] = [await shown(), lines('the old ones stay').length];
-    put(bad);
-    await eventually('it is refused', () => lines('the old ones stay').length > refused);
-    expect(lines('the old ones stay').at(-1)).toMatch(/^\{"level":50,.*RAFT_TLS_CERT/);
-    expect([await shown(), await metric('certificate_refused')]).toEqual([before, 1]);
-    await node.untilReady();
-    put(authority.issue(host));
-    await eventually('the next is taken', async () => (await shown()) !== before);
-    expect([(await shown()).startsWith('none'), await metric('certificate_refused')]).toEqual([false, 0]);
-  });
+    ['comes with a truncated CA', { ca: authority.ca + anAuthority('another').ca.slice(0, 300) }],
+  ])(
+    'keeps the current certificate, with an error and a metric, if the new one %s, and accepts the next',
+    async (_what, bad) => {
+      const [before, refused] = [await shown(), lines('keeping the current ones').length];
+      put(bad);
+      await eventually('the certificate is rejected', () => lines('keeping the current ones').length > refused);
+      expect(lines('keeping the current ones').at(-1)).toMatch(/^\{"level":50,.*RAFT_TLS_CERT/);
+      expect([await shown(), await metric('certificate_refused')]).toEqual([before, 1]);
+      await node.untilReady();
+      put(authority.issue(host));
+      await eventually('the next certificate is served', async () => (await shown()) !== before);
+      expect([(await shown()).startsWith('none'), await metric('certificate_refused')]).toEqual([false, 0]);
+    },
+  );
 });

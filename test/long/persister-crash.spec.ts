@@ -12,10 +12,10 @@ import type { EmbeddedPostgres } from '../../apps/server/src/database/embedded-p
 import { runMigrations } from '../../apps/server/src/database/run-migrations';
 import { isTransient } from '../../apps/server/src/database/transient-error';
 
-/** Settings for a separate server with fsync, which keeps asynchronous commits in memory as long as possible. */
+/** Settings for a dedicated server with fsync that keeps asynchronous commits in memory for as long as possible. */
 const settings = { wal_writer_delay: '10s', wal_writer_flush_after: '1GB' };
 
-describe('Persister over a server that crashes', () => {
+describe('Persister with a crashing server', () => {
   let directory: string;
   let server: EmbeddedPostgres;
   let dataSource: DataSource;
@@ -55,12 +55,12 @@ describe('Persister over a server that crashes', () => {
     append: [['config_revisions', aRevisionRow('project-1', `key-${n % 13}`, n)]] as const,
   });
 
-  it('writes again what a crash took from the memory of the server', async () => {
+  it("rewrites commits that a crash lost from the server's memory", async () => {
     const node = await PersistedNode.boot(dataSource, { syncIntervalMs: 3_600_000 });
     node.change(basics);
     let lost = 0;
-    // The server may have written its log just before the crash, so that nothing was lost. Then the next round tries
-    // again.
+    // The server may have flushed its WAL just before the crash, so that nothing was lost. In that case, try another
+    // round.
     for (let round = 1; round <= 5 && lost === 0; round++) {
       for (let n = 0; n < 50; n++) {
         node.change(version(100 * round + n));
@@ -69,7 +69,7 @@ describe('Persister over a server that crashes', () => {
       await crash(await processOf('config-guardian persister'));
       node.change(version(100 * round + 99));
       await node.flush();
-      lost = node.warnings.filter((warning) => warning.includes('written again')).length;
+      lost = node.warnings.filter((warning) => warning.includes('writing them again')).length;
     }
     expect(lost).toBeGreaterThan(0);
     await expectTheSame(node);
@@ -78,9 +78,9 @@ describe('Persister over a server that crashes', () => {
 
   it.each([
     ['a backend', 5, () => processOf('config-guardian persister')],
-    // Its backends may outlive it for a while and continue to write, while the new postmaster is still starting.
+    // Its backends may briefly outlive it and keep writing while the new postmaster starts.
     ['the postmaster', 3, () => untilAnswered(() => Promise.resolve(server.processId))],
-  ])('loses and repeats nothing when %s is killed under load, time and again', async (_who, kills, victim) => {
+  ])('neither loses nor repeats entries when %s is repeatedly killed under load', async (_who, kills, victim) => {
     const node = await PersistedNode.boot(dataSource, { maxPendingRows: 2_000 });
     node.change(basics);
     let written = 0;
@@ -104,7 +104,7 @@ describe('Persister over a server that crashes', () => {
       await load;
     }
     await node.flush();
-    // The answer may have come from a backend that outlived its postmaster. The next server starts when that has ended.
+    // The flush may have gone through a backend that outlived its postmaster, so wait for the next server.
     await appliedIndex();
     await expectTheSame(node);
     const revisions = (await databaseRows(dataSource, 'history'))['config_revisions'];
@@ -115,7 +115,7 @@ describe('Persister over a server that crashes', () => {
     await again.persister.stop();
   });
 
-  it('never calls an entry durable that a crash can take', async () => {
+  it('never reports an entry as durable that a crash can lose', async () => {
     const node = await PersistedNode.boot(dataSource, { syncIntervalMs: 10 });
     node.change(basics);
     for (let round = 0; round < 3; round++) {
@@ -124,7 +124,7 @@ describe('Persister over a server that crashes', () => {
         await new Promise((resolve) => setTimeout(resolve, 1));
       }
       const promised = node.persister.status().durableIndex;
-      // If one backend is killed, the postmaster ends all others and recovers, so the memory is lost too.
+      // Killing one backend makes the postmaster stop all others and recover, which discards shared memory.
       await crash(await processOf('config-guardian persister'));
       expect(await appliedIndex()).toBeGreaterThanOrEqual(promised);
     }

@@ -11,8 +11,8 @@ interface Line {
   readonly broken: string | null;
 }
 
-describe('the promises of a log in a shared database', () => {
-  it('are kept through failovers, and each bug that is planted breaks one', async () => {
+describe('the guarantees of the shared-database log', () => {
+  it('hold across failovers, and each mutation violates one', async () => {
     const { stdout } = await promisify(execFile)(process.execPath, program, { cwd: root });
     const lines = stdout
       .trim()

@@ -20,21 +20,21 @@ afterAll(() => {
 const start = (name: string): Promise<EmbeddedPostgres> =>
   startEmbeddedPostgres({ dataDirectory: join(directory.path, name), log });
 
-/** Answers where it was writing. */
+/** Kills initdb midway, and returns the directory that it was writing to. */
 async function killedInitdb(dataDirectory: string): Promise<string> {
   const node = new HostProcess(host.program, [dataDirectory]);
   const draft = await eventually('initdb writes', () => {
     const names = existsSync(dataDirectory) ? readdirSync(dataDirectory) : [];
-    // global/ appears early; pg_control and template1 come later
+    // global/ appears early; pg_control and template1 come later.
     return names.find((name) => existsSync(join(dataDirectory, name, 'global')));
   });
-  node.killGroup('SIGKILL'); // initdb too, which the node starts in its own group
+  node.killGroup('SIGKILL'); // Also kills initdb, which runs in the node's process group.
   await node.ended;
   return draft;
 }
 
 describe('a data directory', () => {
-  it('whose initdb was killed half-way is initialised again', async () => {
+  it('is initialized again after initdb was killed halfway', async () => {
     let tries = 0;
     const [name, draft] = await eventually('initdb is killed before it has finished', async () => {
       const half = `half-${(tries += 1)}`;
@@ -47,7 +47,7 @@ describe('a data directory', () => {
     expect(existsSync(join(directory.path, name, draft))).toBe(false);
   });
 
-  it('is refused to a second start, which names the first and does it no harm', async () => {
+  it('rejects a second start, names the owning process, and leaves it running', async () => {
     const first = await start('shared');
     await expect(start('shared')).rejects.toMatchObject({
       failure: 'in-use',
@@ -63,7 +63,7 @@ describe('a data directory', () => {
     await (await start('shared')).stop();
   });
 
-  it('goes to exactly one of several that start at the same moment on an abandoned one', async () => {
+  it('is acquired by exactly one of several concurrent starts after its owner died', async () => {
     const dataDirectory = join(directory.path, 'raced');
     const dead = new HostProcess(host.program, [dataDirectory]);
     await dead.until('started');
@@ -90,7 +90,7 @@ describe('a data directory', () => {
   it.each([
     ['spaces, quotes and commas', `with spaces, "quotes" and 'more'`],
     ['a path too long for a socket', `${'long-'.repeat(30)}/${'longer-'.repeat(20)}`],
-    ['letters beyond ASCII', 'Büro-данные'],
+    ['non-ASCII letters', 'Büro-данные'],
   ])('may have %s in its path', async (_what, name) => {
     const database = await start(name);
     expect(await queryOnce(database.connectionUrl, 'SELECT 1 AS one')).toEqual([{ one: 1 }]);
@@ -100,7 +100,7 @@ describe('a data directory', () => {
     await again.stop();
   });
 
-  it('of another release of PostgreSQL is refused by name', async () => {
+  it('from another PostgreSQL version is rejected with that version in the message', async () => {
     const cluster = join(directory.path, 'old', 'cluster');
     mkdirSync(cluster, { recursive: true });
     writeFileSync(join(cluster, 'PG_VERSION'), '13\n');
@@ -110,7 +110,7 @@ describe('a data directory', () => {
     });
   });
 
-  it('that holds something else is refused, and left as it is', async () => {
+  it('with unrelated contents is rejected and left unchanged', async () => {
     const cluster = join(directory.path, 'foreign', 'cluster');
     mkdirSync(cluster, { recursive: true });
     writeFileSync(join(cluster, 'diary.txt'), 'mine');
@@ -118,7 +118,7 @@ describe('a data directory', () => {
     expect(readdirSync(cluster)).toEqual(['diary.txt']);
   });
 
-  it('that cannot be written is refused with the way out', async () => {
+  it('that cannot be created is rejected with advice', async () => {
     writeFileSync(join(directory.path, 'a-file'), '');
     await expect(start('a-file/below')).rejects.toMatchObject({
       failure: 'not-writable',
@@ -126,23 +126,27 @@ describe('a data directory', () => {
     });
   });
 
-  itUnless(isRoot ? 'root may write everywhere' : undefined, 'that is closed is refused with the reason', async () => {
-    mkdirSync(join(directory.path, 'closed'), { mode: 0o555 });
-    await expect(start('closed/below')).rejects.toMatchObject({
-      failure: 'not-writable',
-      message: expect.stringContaining('permission denied'),
-    });
-  });
+  itUnless(
+    isRoot ? 'root can write anywhere' : undefined,
+    'without write permission is rejected with the reason',
+    async () => {
+      mkdirSync(join(directory.path, 'closed'), { mode: 0o555 });
+      await expect(start('closed/below')).rejects.toMatchObject({
+        failure: 'not-writable',
+        message: expect.stringContaining('permission denied'),
+      });
+    },
+  );
 
   itUnless(
     withoutMounts(),
-    'on a full disk is refused as by every later start, and nothing half-made stays',
+    'on a full disk is rejected with the usual message, leaving nothing partial behind',
     async () => {
       const full = join(directory.path, 'full');
       mkdirSync(full);
       execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=8m,mode=0755', 'tmpfs', full]);
       try {
-        await expect(start('full/node')).rejects.toThrow(/^The disk of .* is full: make room/);
+        await expect(start('full/node')).rejects.toThrow(/^The disk that holds .* is full: free up space/);
         expect(readdirSync(join(full, 'node')).filter((name) => name.startsWith('initialising-'))).toEqual([]);
       } finally {
         execFileSync('umount', [full]);
@@ -150,7 +154,7 @@ describe('a data directory', () => {
     },
   );
 
-  itUnless(withoutRoot ?? withoutProc, 'that root starts on stays with the user who owns the cluster', async () => {
+  itUnless(withoutRoot ?? withoutProc, 'keeps its owner when it is started as root', async () => {
     const [uid, gid] = [54_321, 54_321];
     await (await start('owned')).stop();
     const dataDirectory = join(directory.path, 'owned');
@@ -160,7 +164,7 @@ describe('a data directory', () => {
     await database.stop();
   });
 
-  it('that was copied while its server ran starts as after a crash', async () => {
+  it('that was copied while its server was running recovers as after a crash', async () => {
     const database = await start('original');
     await queryOnce(database.connectionUrl, 'CREATE TABLE kept AS SELECT 1 AS row; CHECKPOINT');
     cpSync(join(directory.path, 'original', 'cluster'), join(directory.path, 'copy', 'cluster'), { recursive: true });

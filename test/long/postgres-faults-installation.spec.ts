@@ -21,7 +21,7 @@ import { installedBinaries } from '../../apps/server/src/database/embedded-postg
 
 const host = compiledHost();
 const directory = temporaryDirectory();
-/** Memory is often mounted so that nothing in it can be executed. */
+/** The default temporary directory is in memory, which is often mounted noexec. */
 const executable = temporaryDirectory(tmpdir());
 const log = (): void => undefined;
 let count = 0;
@@ -45,30 +45,34 @@ async function startedAndStopped(
   }
 }
 
-describe('fault 3: library links come from an install script', () => {
-  it('makes the links of binaries that have none', async () => {
+describe('when the install script has not created the library symlinks', () => {
+  it('creates the symlinks', async () => {
     const binariesDirectory = binariesWithoutLinks(join(executable.path, 'unlinked'));
     const database = await startEmbeddedPostgres({ dataDirectory: fresh(), binariesDirectory, log });
     await database.stop();
     expect(links(binariesDirectory)).not.toEqual([]);
   });
 
-  itUnless(isRoot ? withoutMounts() : undefined, 'runs a copy where the links cannot be made', async () => {
-    const binariesDirectory = binariesWithoutLinks(join(executable.path, 'read-only'));
-    const release = madeReadOnly(binariesDirectory);
-    const dataDirectory = fresh(executable);
-    const copyOfEarlierBuild = join(dataDirectory, 'binaries-18.4');
-    mkdirSync(copyOfEarlierBuild, { recursive: true });
-    try {
-      const database = await startEmbeddedPostgres({ dataDirectory, binariesDirectory, log });
-      await database.stop();
-      expect(links(binariesDirectory)).toEqual([]);
-      expect(readdirSync(dataDirectory).filter((name) => name.startsWith('binaries'))).toHaveLength(1);
-      expect(existsSync(copyOfEarlierBuild)).toBe(false);
-    } finally {
-      release();
-    }
-  });
+  itUnless(
+    isRoot ? withoutMounts() : undefined,
+    'runs a copy of the binaries if the symlinks cannot be created',
+    async () => {
+      const binariesDirectory = binariesWithoutLinks(join(executable.path, 'read-only'));
+      const release = madeReadOnly(binariesDirectory);
+      const dataDirectory = fresh(executable);
+      const copyOfEarlierBuild = join(dataDirectory, 'binaries-18.4');
+      mkdirSync(copyOfEarlierBuild, { recursive: true });
+      try {
+        const database = await startEmbeddedPostgres({ dataDirectory, binariesDirectory, log });
+        await database.stop();
+        expect(links(binariesDirectory)).toEqual([]);
+        expect(readdirSync(dataDirectory).filter((name) => name.startsWith('binaries'))).toHaveLength(1);
+        expect(existsSync(copyOfEarlierBuild)).toBe(false);
+      } finally {
+        release();
+      }
+    },
+  );
 
   function links(binariesDirectory: string): string[] {
     const entries = readdirSync(join(binariesDirectory, 'lib'), { withFileTypes: true });
@@ -86,32 +90,28 @@ describe('fault 3: library links come from an install script', () => {
   }
 });
 
-describe('fault 4: root cannot run it when the binaries lie under a closed home', () => {
+describe('when running as root with the binaries in a private home directory', () => {
   const closedHome = (): string => {
-    const home = mkdtempSync(join(executable.path, 'home-')); // 0700
+    const home = mkdtempSync(join(executable.path, 'home-')); // Created with mode 0700.
     return binariesWithoutLinks(join(home, 'native'));
   };
 
   const lacking = withoutRoot ?? (mayUnshare() ? undefined : 'user namespaces are not allowed here');
-  itUnless(
-    lacking,
-    'runs as somebody who is not root, from binaries and with data that only root can reach',
-    async () => {
-      const home = closedHome();
-      const messages: string[] = [];
-      const dataDirectory = join(home, '..', 'data');
-      const database = await startEmbeddedPostgres({
-        dataDirectory,
-        binariesDirectory: home,
-        log: (_level, message) => messages.push(message),
-      });
-      expect(await queryOnce(database.connectionUrl, 'SELECT 1 AS one')).toEqual([{ one: 1 }]);
-      await database.stop();
-      expect(messages.join()).toMatch(/as nobody in a user namespace/);
-    },
-  );
+  itUnless(lacking, 'runs as a non-root user, with binaries and data that only root can access', async () => {
+    const home = closedHome();
+    const messages: string[] = [];
+    const dataDirectory = join(home, '..', 'data');
+    const database = await startEmbeddedPostgres({
+      dataDirectory,
+      binariesDirectory: home,
+      log: (_level, message) => messages.push(message),
+    });
+    expect(await queryOnce(database.connectionUrl, 'SELECT 1 AS one')).toEqual([{ one: 1 }]);
+    await database.stop();
+    expect(messages.join()).toMatch(/as nobody in a user namespace/);
+  });
 
-  itUnless(withoutRoot, 'runs a copy as nobody where user namespaces are not to be had', async () => {
+  itUnless(withoutRoot, 'runs a copy as nobody if user namespaces are unavailable', async () => {
     const node = new HostProcess(host.program, [fresh(executable), closedHome()], { PATH: pathWithoutUnshare() });
     const { url, postgres } = await node.until('started');
     expect(await queryOnce(url, 'SELECT 1 AS one')).toEqual([{ one: 1 }]);
@@ -149,8 +149,8 @@ describe('fault 4: root cannot run it when the binaries lie under a closed home'
   }
 });
 
-describe('fault 5: locale and encoding are left to chance', () => {
-  it('is UTF8 and C whatever the environment says', async () => {
+describe('locale and encoding', () => {
+  it("are UTF8 and C regardless of the caller's environment", async () => {
     const callers = {
       LANG: 'tr_TR.ISO-8859-9',
       LC_ALL: 'POSIX',
@@ -176,7 +176,7 @@ describe('fault 5: locale and encoding are left to chance', () => {
   });
 });
 
-/** The package as npm unpacks it when it runs no install script. */
+/** Copies the package as npm unpacks it without running install scripts. */
 function binariesWithoutLinks(target: string): string {
   cpSync(installedBinaries(), target, {
     recursive: true,

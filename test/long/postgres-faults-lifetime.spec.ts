@@ -35,18 +35,18 @@ async function startedAndStopped(
   }
 }
 
-describe('fault 1: killing the parent leaves postgres running and the next start fails', () => {
-  it('ends postgres by itself when its node is killed', async () => {
+describe('when the node is killed', () => {
+  it('shuts postgres down automatically', async () => {
     const dataDirectory = fresh();
     const node = new HostProcess(host.program, [dataDirectory]);
     const { postgres } = await node.until('started');
     expect(runningProcess(postgres)?.zombie).toBe(false);
     node.kill('SIGKILL');
-    await eventually('postgres has ended', () => !alive(postgres));
+    await eventually('postgres has exited', () => !alive(postgres));
     expect(readFileSync(join(dataDirectory, 'postgres.log'), 'utf8')).toMatch(/database system is shut down\s*$/);
   });
 
-  it('starts at once after the kill, with every row that was committed', async () => {
+  it('restarts immediately with every committed row', async () => {
     const dataDirectory = fresh();
     for (let round = 1; round <= 5; round++) {
       const node = new HostProcess(host.program, [dataDirectory]);
@@ -85,12 +85,12 @@ describe('fault 1: killing the parent leaves postgres running and the next start
     });
   });
 
-  itUnless(withoutProc, 'starts while the dead postmaster has not been collected by its parent', async () => {
+  itUnless(withoutProc, 'starts while the dead postmaster is still a zombie', async () => {
     const dataDirectory = fresh();
     await crashed(dataDirectory);
     const { processId, parent } = await uncollected(serverUser(dataDirectory));
     try {
-      expect(() => process.kill(processId, 0)).not.toThrow(); // what PostgreSQL itself looks at
+      expect(() => process.kill(processId, 0)).not.toThrow(); // This is the check that PostgreSQL itself makes.
       namePostmaster(dataDirectory, processId);
       await startedAndStopped(dataDirectory, async ({ connectionUrl }) => {
         expect(await queryOnce(connectionUrl, 'SELECT 1 AS one')).toEqual([{ one: 1 }]);
@@ -102,7 +102,7 @@ describe('fault 1: killing the parent leaves postgres running and the next start
 
   itUnless(
     withoutProc,
-    "starts when another program has the dead postmaster's process number, and leaves that program alone",
+    "starts when another program has reused the dead postmaster's PID, and leaves that program alone",
     async () => {
       const dataDirectory = fresh();
       await crashed(dataDirectory);
@@ -120,18 +120,18 @@ describe('fault 1: killing the parent leaves postgres running and the next start
     },
   );
 
-  /** A data directory with one row, as a power switch leaves it. */
+  /** Leaves a data directory with one row, as after a power failure. */
   async function crashed(dataDirectory: string): Promise<void> {
     const node = new HostProcess(host.program, [dataDirectory]);
     const { url, postgres } = await node.until('started');
     await queryOnce(url, 'CREATE TABLE kept AS SELECT 1 AS row');
     const all = processesOf(postgres);
-    node.kill('SIGSTOP'); // so that it cannot start postgres again in between
+    node.kill('SIGSTOP'); // Stop the node so that it cannot restart postgres in between.
     for (const processId of all) {
       try {
         process.kill(processId, 'SIGKILL');
       } catch {
-        // it has ended with the others
+        // It already exited with the others.
       }
     }
     node.kill('SIGKILL');
@@ -149,9 +149,9 @@ describe('fault 1: killing the parent leaves postgres running and the next start
   }
 });
 
-describe('fault 2: an exit hook stops the database while the application still uses it', () => {
+describe('when the node receives a stop signal', () => {
   it.each(['SIGINT', 'SIGTERM', 'SIGHUP'] as const)(
-    'serves until stop() when %s reaches the whole group',
+    'keeps serving until stop() when %s is sent to the whole process group',
     async (signal) => {
       const node = new HostProcess(host.program, [fresh()]);
       const { postgres } = await node.until('started');
@@ -176,17 +176,17 @@ function alive(processId: number): boolean {
   return runningProcess(processId)?.zombie === false;
 }
 
-/** Every process of the server's session: postgres, its backends and the watchdog. */
+/** Returns all of the server's processes: postgres, its backends and the watchdog. */
 function processesOf(postgres: number): number[] {
   const all = readdirSync('/proc').filter((name) => /^\d+$/.test(name));
-  // The backends make groups of their own, but they work on the same cluster.
+  // Backends create their own process groups, so find them by their cluster.
   const group = all.map(Number).filter((processId) => groupOf(processId) === postgres);
   const words = readFileSync(`/proc/${postgres}/cmdline`, 'utf8').split('\0');
   const cluster = words[words.indexOf('-D') + 1] ?? '';
   return [...new Set([...group, ...postgresProcessesOf(cluster, postgres)])];
 }
 
-/** Undefined for a process that has ended meanwhile. */
+/** Returns undefined if the process has exited. */
 function groupOf(processId: number): number | undefined {
   try {
     const stat = readFileSync(`/proc/${processId}/stat`, 'latin1');
@@ -202,13 +202,13 @@ function isShell(processId: number): boolean {
 
 type ServerUser = { uid: number; gid: number } | Record<string, never>;
 
-/** PostgreSQL believes in a process only if it may signal it. */
+/** PostgreSQL treats a PID as alive only if it can signal it, so run the process as the server's user. */
 function serverUser(dataDirectory: string): ServerUser {
   const { uid, gid } = statSync(join(dataDirectory, 'cluster'));
   return isRoot ? { uid, gid } : {};
 }
 
-/** A process that is dead and that its parent does not collect: it is killed after the shell has become another program. */
+/** Creates a zombie: the child is killed after its parent shell has exec'd a program that does not reap it. */
 async function uncollected(user: ServerUser): Promise<{ processId: number; parent: ChildProcess }> {
   const parent = spawn('sh', ['-c', 'sleep 100 & echo $!; exec sleep 100'], {
     stdio: ['ignore', 'pipe', 'ignore'],
@@ -216,8 +216,8 @@ async function uncollected(user: ServerUser): Promise<{ processId: number; paren
   });
   const [line] = (await once(createInterface(parent.stdout), 'line')) as [string];
   const processId = Number(line);
-  await eventually('the shell is another program', () => !isShell(parent.pid ?? 0));
+  await eventually("the shell has exec'd", () => !isShell(parent.pid ?? 0));
   process.kill(processId, 'SIGKILL');
-  await eventually('the child is dead', () => runningProcess(processId)?.zombie === true);
+  await eventually('the child is a zombie', () => runningProcess(processId)?.zombie === true);
   return { processId, parent };
 }

@@ -24,22 +24,22 @@ afterAll(async () => {
 
 function killPostmaster(): number {
   const processId = database.processId;
-  if (processId === undefined) throw new Error('postgres does not run');
+  if (processId === undefined) throw new Error('postgres is not running');
   process.kill(processId, 'SIGKILL');
   return processId;
 }
 
-/** And is known to run: one that is killed before that has not started. */
+/** Waits for the restart to be logged: a server that is killed before then counts as a failed start. */
 async function restarted(killed: number): Promise<void> {
   await eventually('postgres runs again', () => {
     const { processId } = database;
-    const isTold = messages.some((message) => message.includes(`runs again (process ${processId})`));
+    const isTold = messages.some((message) => message.includes(`restarted (process ${processId})`));
     return isTold && processId !== killed;
   });
 }
 
-describe('a postmaster killed under a living node', () => {
-  it('is started again at the same address with every acknowledged row, each time', async () => {
+describe('a postmaster that is killed while the node is running', () => {
+  it('is restarted at the same address with every acknowledged row, each time', async () => {
     await queryOnce(database.connectionUrl, 'CREATE TABLE written (number int)');
     const exits: unknown[] = [];
     const unsubscribe = database.onExit((exit) => exits.push(exit));
@@ -51,10 +51,10 @@ describe('a postmaster killed under a living node', () => {
     }
     unsubscribe();
     expect(exits).toEqual([1, 2, 3].map(() => ({ code: null, signal: 'SIGKILL' })));
-    expect(messages.filter((message) => message.includes('is started again'))).toHaveLength(3);
+    expect(messages.filter((message) => message.includes('restarting it'))).toHaveLength(3);
   });
 
-  it('is started again when somebody tells it to end while a session is open', async () => {
+  it('is restarted after SIGTERM even though a session is open', async () => {
     const open = new Client({ connectionString: database.connectionUrl });
     open.on('error', () => undefined);
     await open.connect();
@@ -65,7 +65,7 @@ describe('a postmaster killed under a living node', () => {
     await open.end().catch(() => undefined);
   });
 
-  it('is started again although a backend of the dead one is still computing', async () => {
+  it('is restarted even though one of its backends is still busy', async () => {
     const busy = new Client({ connectionString: database.connectionUrl });
     busy.on('error', () => undefined);
     await busy.connect();
@@ -73,7 +73,7 @@ describe('a postmaster killed under a living node', () => {
     const computing = busy
       .query('SELECT count(*) FROM generate_series(1, 100000000000)')
       .catch((error: Error) => error);
-    await eventually('the backend computes', async () => {
+    await eventually('the backend is busy', async () => {
       const rows = await queryOnce(
         database.connectionUrl,
         `SELECT 1 FROM pg_stat_activity WHERE pid = ${backend?.id} AND state = 'active'`,
@@ -85,7 +85,7 @@ describe('a postmaster killed under a living node', () => {
     expect(runningProcess(backend?.id ?? 0)?.zombie ?? true).toBe(true);
   });
 
-  it('stays down when the node stops it while it waits to start it again', async () => {
+  it('stays down if the node stops it during the restart backoff', async () => {
     const options = { dataDirectory: join(directory.path, 'other'), log: () => undefined };
     const other = await startEmbeddedPostgres(options);
     const exited = new Promise((resolve) => other.onExit(resolve));
@@ -94,6 +94,6 @@ describe('a postmaster killed under a living node', () => {
     await Promise.all([other.stop(), other.stop()]);
     expect(other.processId).toBeUndefined();
     await expect(queryOnce(other.connectionUrl, 'SELECT 1')).rejects.toThrow(/ENOENT|ECONNREFUSED/);
-    await (await startEmbeddedPostgres(options)).stop(); // and frees the memory that the killed one shared
+    await (await startEmbeddedPostgres(options)).stop(); // Also frees the killed server's shared memory.
   });
 });

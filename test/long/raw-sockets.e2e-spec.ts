@@ -21,7 +21,7 @@ function opened(url: string, localAddress = '127.0.0.1'): Socket {
   return socket.once('close', () => open.delete(socket));
 }
 
-/** All that a client gets until the server closes the connection. */
+/** Resolves with everything the client receives until the server closes the connection. */
 const receivedBy = (socket: Socket): Promise<string> =>
   new Promise((resolve) => {
     let text = '';
@@ -29,7 +29,7 @@ const receivedBy = (socket: Socket): Promise<string> =>
     socket.once('close', () => resolve(text));
   });
 
-/** Sends a byte now and then for as long as the server takes any. */
+/** Sends one byte every 200 ms until the server closes the connection. */
 function dripping(socket: Socket, byte: string): Promise<string> {
   const drip = setInterval(() => socket.write(byte), 200);
   return receivedBy(socket).finally(() => clearInterval(drip));
@@ -39,10 +39,10 @@ const post = (...headers: readonly string[]): string =>
   ['POST /v1/auth/login HTTP/1.1', 'Host: a', 'Content-Type: application/json', ...headers, '', ''].join('\r\n');
 const smuggled = 'GET /v1/smuggled HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n';
 
-/** A node with clients that are too slow. */
+/** A node with slow clients connected to it. */
 interface Tried {
   readonly node: NodeProcess;
-  /** What each of them gets until the node closes its connection. */
+  /** What each slow client receives until the node closes its connection. */
   readonly slow: Promise<readonly string[]>;
 }
 
@@ -62,7 +62,8 @@ describe('a node', () => {
     tried.set(workers, { node, slow: Promise.all([silent, dripping(headers, 'a'), dripping(body, 'a')]) });
   }
 
-  // A node closes slow connections after a minute. So both nodes start together, and the other tests run meanwhile.
+  // A node closes slow connections after a minute, so start both nodes together and run the other tests in the
+  // meantime.
   beforeAll(() => Promise.all([0, 2].map(start)));
   afterAll(async () => {
     await Promise.all([...tried.values()].map(({ node }) => node.kill()));
@@ -74,28 +75,28 @@ describe('a node', () => {
     beforeAll(() => void ({ node, slow } = tried.get(workers) as Tried));
 
     it.each([
-      ['a length and chunks', `${post('Content-Length: 4', 'Transfer-Encoding: chunked')}0\r\n\r\n`],
-      ['chunks and a length', `${post('Transfer-Encoding: chunked', 'Content-Length: 4')}0\r\n\r\n`],
+      ['Content-Length and chunked encoding', `${post('Content-Length: 4', 'Transfer-Encoding: chunked')}0\r\n\r\n`],
+      ['chunked encoding and Content-Length', `${post('Transfer-Encoding: chunked', 'Content-Length: 4')}0\r\n\r\n`],
       ['two lengths', `${post('Content-Length: 2', 'Content-Length: 3')}{} `],
-      ['two lengths that agree', `${post('Content-Length: 2', 'Content-Length: 2')}{}`],
+      ['two equal lengths', `${post('Content-Length: 2', 'Content-Length: 2')}{}`],
       ['a list of lengths', `${post('Content-Length: 2, 2')}{}`],
-      ['a length with a sign', `${post('Content-Length: +2')}{}`],
-      ['a length in hexadecimal', `${post('Content-Length: 0x2')}{}`],
+      ['a signed length', `${post('Content-Length: +2')}{}`],
+      ['a hexadecimal length', `${post('Content-Length: 0x2')}{}`],
       ['a folded header', `${post('X-A: b', ' Content-Length: 2')}{}`],
       ['a folded coding', `${post('Transfer-Encoding:', ' chunked')}0\r\n\r\n`],
-      ['a coding that is none', `${post('Transfer-Encoding: xchunked')}0\r\n\r\n`],
-      ['a coding behind chunked', `${post('Transfer-Encoding: chunked, identity')}0\r\n\r\n`],
-      ['a coding with a tab in its name', `${post('Transfer-Encoding\t: chunked')}0\r\n\r\n`],
-      ['lines that end with LF alone', post('Content-Length: 2').replaceAll('\r\n', '\n') + '{}'],
-      ['one line that ends with LF alone', `${post('X-A: b\nContent-Length: 2')}{}`],
-      ['a line that ends with CR alone', `${post('X-A: b\rContent-Length: 2')}{}`],
-      ['a chunk whose size ends with LF alone', `${post('Transfer-Encoding: chunked')}2\n{}\r\n0\r\n\r\n`],
-      ['a chunk that is longer than it says', `${post('Transfer-Encoding: chunked')}1\r\n{}\r\n0\r\n\r\n`],
-      ['a chunk extension with LF in it', `${post('Transfer-Encoding: chunked')}2;a\nb\r\n{}\r\n0\r\n\r\n`],
-      ['a chunk extension without end', `${post('Transfer-Encoding: chunked')}2;${'a'.repeat(20_000)}`],
-      ['headers beyond 16 KiB', post(`X-A: ${'a'.repeat(17_000)}`)],
-      ['headers beyond 16 KiB, many of them', post(...Array.from({ length: 2_000 }, (_, n) => `X-${n}: aaaaa`))],
-    ])('refuses a request with %s, says so once and closes the connection', async (_what, request) => {
+      ['an unknown coding', `${post('Transfer-Encoding: xchunked')}0\r\n\r\n`],
+      ['a coding after chunked', `${post('Transfer-Encoding: chunked, identity')}0\r\n\r\n`],
+      ['a tab in the Transfer-Encoding name', `${post('Transfer-Encoding\t: chunked')}0\r\n\r\n`],
+      ['bare LF line endings', post('Content-Length: 2').replaceAll('\r\n', '\n') + '{}'],
+      ['one bare LF', `${post('X-A: b\nContent-Length: 2')}{}`],
+      ['one bare CR', `${post('X-A: b\rContent-Length: 2')}{}`],
+      ['a bare LF after the chunk size', `${post('Transfer-Encoding: chunked')}2\n{}\r\n0\r\n\r\n`],
+      ['a chunk longer than its declared size', `${post('Transfer-Encoding: chunked')}1\r\n{}\r\n0\r\n\r\n`],
+      ['an LF in a chunk extension', `${post('Transfer-Encoding: chunked')}2;a\nb\r\n{}\r\n0\r\n\r\n`],
+      ['an endless chunk extension', `${post('Transfer-Encoding: chunked')}2;${'a'.repeat(20_000)}`],
+      ['a header over 16 KiB', post(`X-A: ${'a'.repeat(17_000)}`)],
+      ['many headers that total over 16 KiB', post(...Array.from({ length: 2_000 }, (_, n) => `X-${n}: aaaaa`))],
+    ])('rejects a request with %s, responds once and closes the connection', async (_what, request) => {
       const { status, head, body } = await sendRaw(node.url, request, smuggled);
       expect([400, 413, 415, 431]).toContain(status);
       expect(head).toMatch(/^connection: close$/im);
@@ -103,7 +104,7 @@ describe('a node', () => {
       await node.untilReady();
     });
 
-    it('counts what it refuses before there is a request', async () => {
+    it('counts problems that occur before a request is parsed', async () => {
       const counted = async (): Promise<number> => {
         const text = await (await fetch(`${node.url}/metrics`)).text();
         return Number(/^config_guardian_http_problems_total\{code="headers-too-large"\} (\d+)$/m.exec(text)?.[1] ?? 0);
@@ -113,30 +114,30 @@ describe('a node', () => {
       await eventually('it is counted', async () => (await counted()) === before + 1);
     });
 
-    it('keeps an idle connection longer than balancers keep theirs, which is a minute', async () => {
+    it('keeps idle connections open longer than the usual one-minute load balancer timeout', async () => {
       const socket = opened(node.url);
       socket.write('GET /health HTTP/1.1\r\nHost: a\r\n\r\n');
       const [answer] = (await once(socket, 'data')) as [Buffer];
       socket.destroy();
-      // Node closes the connection after the time that it names here, which is too long for a test.
+      // Check the advertised timeout, because waiting for it would take too long.
       expect(Number(/^keep-alive: timeout=(\d+)$/im.exec(answer.toString('latin1'))?.[1])).toBeGreaterThan(60);
     });
 
-    it('reads past a chunk extension, and finds the next request where it begins', async () => {
+    it('skips a chunk extension and finds the start of the next request', async () => {
       const chunked = `${post('Transfer-Encoding: chunked')}2;name="a;b"\r\n{}\r\n0\r\n\r\n`;
       const { status, body } = await sendRaw(node.url, chunked, smuggled);
       expect(status).toBe(400);
       expect(body).toMatch(/validation-failed[^]*HTTP\/1\.1 404[^]*route-not-found/);
     });
 
-    it('answers one request with chunks in HTTP/1.0, whose end others may see elsewhere, and closes the connection', async () => {
+    it('closes the connection after a chunked HTTP/1.0 request, whose framing is ambiguous', async () => {
       const chunked = post('Transfer-Encoding: chunked', 'Connection: keep-alive').replace('HTTP/1.1', 'HTTP/1.0');
       const { head, body } = await sendRaw(node.url, `${chunked}2\r\n{}\r\n0\r\n\r\n`, smuggled);
       expect(head).toMatch(/^connection: close$/im);
       expect(body).not.toContain('HTTP/1.1');
     });
 
-    it('closes the connection of who is slow with headers, with a body, or sends nothing, and answers others meanwhile', async () => {
+    it('closes connections with slow headers, a slow body or no data, and keeps serving others', async () => {
       expect((await sendRaw(node.url, smuggled)).status).toBe(404);
       const [ofSilent, ofHeaders, ofBody] = await slow;
       expect(ofSilent).toMatch(/^$|^HTTP\/1\.1 408 /);
@@ -146,13 +147,13 @@ describe('a node', () => {
   });
 });
 
-describe('a node with few connections to give', () => {
+describe('a node with low connection limits', () => {
   const directory = temporaryDirectory();
   const [most, ofOne] = [10, 3];
   let node: NodeProcess;
   const start = async (workers: number): Promise<void> => {
     const limits = { MAX_CONNECTIONS: String(most), MAX_CONNECTIONS_PER_ADDRESS: String(ofOne) };
-    // Those who ask whether it is ready keep their connections so long.
+    // A short keep-alive, so that the readiness probes release their connections.
     const variables = { ...limits, KEEP_ALIVE_TIMEOUT: '1s', READ_WORKERS: String(workers) };
     node = await NodeProcess.onTestServer(join(directory.path, `with-${workers}`), variables);
     await node.start();
@@ -163,7 +164,7 @@ describe('a node with few connections to give', () => {
   afterAll(() => node.kill());
   afterAll(() => directory.remove());
 
-  /** A connection that was answered and stays; undefined when it was closed before it was. */
+  /** Opens a connection that stays open. Resolves to undefined if it is closed without a response. */
   const kept = (address: string): Promise<Socket | undefined> =>
     new Promise((resolve) => {
       const socket = opened(node.url, address);
@@ -174,45 +175,45 @@ describe('a node with few connections to give', () => {
     Promise.all(addresses.map((address) => kept(address)));
   const times = (address: string): readonly string[] => Array.from({ length: ofOne }, () => address);
 
-  it('gives no address more than its part, and gives again what is free', async () => {
+  it('enforces the per-address limit, and reuses freed slots', async () => {
     await start(0);
     const mine = await all(...times('127.0.0.2'));
     expect(mine).not.toContain(undefined);
     expect(await kept('127.0.0.2')).toBeUndefined();
     expect(await kept('127.0.0.3')).toBeDefined();
     mine[0]?.destroy();
-    expect(await eventually('its place is free', () => kept('127.0.0.2'))).toBeDefined();
+    expect(await eventually('the slot is free', () => kept('127.0.0.2'))).toBeDefined();
   });
 
-  it('closes a connection that was idle for as long as is set', async () => {
+  it('closes a connection after KEEP_ALIVE_TIMEOUT', async () => {
     const socket = opened(node.url, '127.0.0.7');
     socket.write('GET /health HTTP/1.1\r\nHost: a\r\n\r\n');
     expect(await receivedBy(socket)).toMatch(/^HTTP\/1\.1 200 [^]*^keep-alive: timeout=1$/im);
   });
 
-  it('gives all addresses together no more than there are', async () => {
-    // Those of the test before may still have theirs.
-    const held = await eventually('three addresses have their parts', async () => {
+  it('enforces the total limit across addresses', async () => {
+    // Connections from the previous test may still be open.
+    const held = await eventually('three addresses are at their limit', async () => {
       const given = await all(...times('127.0.0.2'), ...times('127.0.0.3'), ...times('127.0.0.4'));
       if (!given.includes(undefined)) return given;
       for (const socket of given) socket?.destroy();
       return undefined;
     });
-    await eventually('the last one is free', () => kept('127.0.0.5'));
+    await eventually('the last slot is free', () => kept('127.0.0.5'));
     expect(await kept('127.0.0.6')).toBeUndefined();
     held[0]?.destroy();
-    await eventually('one is free again', () => kept('127.0.0.6'));
+    await eventually('a slot is free again', () => kept('127.0.0.6'));
   });
 
-  it('divides them among its read workers', async () => {
+  it('divides the limits among its read workers', async () => {
     await node.kill();
     await start(2);
     const given = async (...addresses: readonly string[]): Promise<number> =>
       (await all(...addresses)).filter((socket) => socket !== undefined).length;
     const mine = Array<string>(12).fill('127.0.0.2');
     let held = 0;
-    // A worker that has no time is passed over, and gives nothing meanwhile.
-    await eventually('each of two has given half of its part, rounded up', async () => {
+    // A busy worker is skipped, so retry until both have taken their share.
+    await eventually('each of the two workers has accepted half of the limit, rounded up', async () => {
       held += await given(...mine);
       return held >= 4;
     });

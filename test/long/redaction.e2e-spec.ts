@@ -24,7 +24,7 @@ import { marked, shownIn, shownOnce } from '../e2e/redaction/secrets';
 import type { WrongRequest } from '../e2e/redaction/wrong-requests';
 import { wrongRequests } from '../e2e/redaction/wrong-requests';
 
-/** Its answer has no end. */
+/** Operations whose response never ends. */
 const endless = /^watch/;
 
 const directory = mkdtempSync(join(tmpdir(), 'config-guardian-redaction-'));
@@ -35,7 +35,7 @@ let node: NodeProcess;
 let world: RemoteWorld;
 let cast: Cast;
 let usual: Readonly<Record<string, string | number>>;
-/** Shown to the test by the service, as they came. */
+/** Credentials that the service issued during the test. */
 const minted = new Map<string, string>();
 const answers: { readonly to: string; readonly status: number; readonly text: string; readonly mayShow: boolean }[] =
   [];
@@ -79,7 +79,7 @@ async function wrong(name: string, { method, path, headers, body, what }: WrongR
   answers.push({ to: `${name}, ${what}`, status, text, mayShow: status < 300 });
 }
 
-/** A user's whole life with secrets in it: rows of the matrix do not log anybody in. */
+/** Takes a user through refresh, login, password change and logout, which the permission matrix does not cover. */
 async function aLife(): Promise<Session> {
   const user = await world.aUser();
   minted.set('password of a user', user.password);
@@ -121,12 +121,14 @@ beforeAll(async () => {
     CLUSTER_PEERS: `node-1=127.0.0.1:${raftPort}`,
     RAFT_LISTEN: `127.0.0.1:${raftPort}`,
     CLUSTER_SECRET: marked.clusterSecret,
-    // Nobody listens: what is said about it is what could tell too much.
+    // Nothing listens here: the connection errors are what could leak the secrets.
     REDIS_URL: `redis://user:${marked.redisPassword}@127.0.0.1:${redisPort}/0`,
-    ...{ REDIS_MIRROR: 'true', SECURITY_NOTICES_URL: `http://127.0.0.1:${redisPort}/?${marked.noticesToken}` },
+    REDIS_MIRROR: 'true',
+    SECURITY_NOTICES_URL: `http://127.0.0.1:${redisPort}/?${marked.noticesToken}`,
     OTEL_EXPORTER_OTLP_ENDPOINT: receiver.url,
     OTEL_EXPORTER_OTLP_HEADERS: `authorization=${marked.otlpHeader}`,
-    ...{ OTEL_METRICS_EXPORTER: 'otlp', WEBHOOK_ALLOWED_HOSTS: '127.0.0.1' },
+    OTEL_METRICS_EXPORTER: 'otlp',
+    WEBHOOK_ALLOWED_HOSTS: '127.0.0.1',
     OTEL_METRIC_EXPORT_INTERVAL: '1000',
     OTEL_BSP_SCHEDULE_DELAY: '200',
   });
@@ -143,9 +145,17 @@ beforeAll(async () => {
   const { webhookId, deliveryId, secret } = await aDelivery(cast);
   minted.set('secret of a webhook', secret);
   usual = {
-    ...{ webhookId, deliveryId },
-    ...{ projectId: cast.project.id, schemaId: cast.schema.id, userId: cast.viewer.userId, key, version: 1 },
-    ...{ code: 'forbidden', nodeId: 'node-1', apiKey: cast.project.apiKey, apiKeyOrKey: cast.project.apiKey },
+    webhookId,
+    deliveryId,
+    projectId: cast.project.id,
+    schemaId: cast.schema.id,
+    userId: cast.viewer.userId,
+    key,
+    version: 1,
+    code: 'forbidden',
+    nodeId: 'node-1',
+    apiKey: cast.project.apiKey,
+    apiKeyOrKey: cast.project.apiKey,
   };
 });
 
@@ -157,11 +167,11 @@ afterAll(async () => {
 });
 
 describe('every operation of the API', () => {
-  it('is asked as it should be, by those who may and those who may not', async () => {
+  it('is called correctly, by both authorized and unauthorized users', async () => {
     const asked = new Set<string>();
     for (const rowName of Object.keys(rows)) {
       const operation = operations.find(({ operationId }) => operationId === rowName.split(' ')[0]);
-      if (!operation) throw new Error(`openapi.yaml knows no operation ${rowName}`);
+      if (!operation) throw new Error(`openapi.yaml has no operation ${rowName}`);
       for (const actor of ['system admin', 'stranger', 'expired token'] as const) await call(operation, rowName, actor);
       asked.add(operation.operationId);
     }
@@ -174,7 +184,7 @@ describe('every operation of the API', () => {
     ['an API key', () => cast.project.apiKey, 0],
     ['an access token', () => world.admin.accessToken, 1],
     ['a refresh token', () => cast.guest.refreshToken, 2],
-  ])('is asked with %s in every wrong place', async (_what, secretOf, third) => {
+  ])('is called with %s in every wrong place', async (_what, secretOf, third) => {
     const secret = secretOf();
     const from = { usual: { ...usual, userId: cast.guest.userId }, accessToken: cast.tokens.stranger ?? '', secret };
     const all = operations.flatMap((operation) =>
@@ -182,12 +192,12 @@ describe('every operation of the API', () => {
         (each) => [operation.operationId, each] as const,
       ),
     );
-    // Those that the service makes take turns, and each is in all places when there is time.
+    // Each issued credential covers a third of the requests, or all of them in a long run.
     const asked = third === undefined || cases(1) > 1 ? all : all.filter((_each, place) => place % 3 === third);
     for (const [name, each] of asked) await wrong(name, each);
   });
 
-  it('is asked with secrets in what is no HTTP', async () => {
+  it('is called with secrets in malformed HTTP', async () => {
     const { apiKey } = cast.project;
     for (const text of [
       `${apiKey}\r\n\r\n`,
@@ -203,15 +213,15 @@ describe('every operation of the API', () => {
   });
 });
 
-describe('no secret is found', () => {
+describe('no secret appears', () => {
   beforeAll(async () => {
     expect(answers.length).toBeGreaterThan(operations.length * 50);
     expect(answers.filter(({ status }) => status >= 400).length).toBeGreaterThan(1000);
-    // Lines, spans and metrics are gathered before they are sent.
+    // Log lines, spans and metrics are buffered before they are sent.
     await wait(2_500);
   });
 
-  it('in answers, but for those that show one on purpose', () => {
+  it('in responses, except those that return one on purpose', () => {
     const all = secrets();
     const shown = answers
       .filter(({ mayShow }) => !mayShow)
@@ -220,13 +230,13 @@ describe('no secret is found', () => {
     expect(shown).toEqual([]);
   });
 
-  it('and no content of a config, in answers to wrong requests', () => {
+  it('in error responses, and neither does config content', () => {
     const wrongs = answers.filter(({ status }) => status >= 400);
     const shown = wrongs.filter(({ text }) => text.includes(marked.content)).map(({ to }) => to);
     expect(shown).toEqual([]);
   });
 
-  it('in the log, on any level', () => {
+  it('in the log, at any level', () => {
     const lines = node.output.split('\n').filter((line) => shownIn(line, secrets()).length > 0);
     expect(node.output.split('\n').length).toBeGreaterThan(answers.length);
     expect(lines.slice(0, 10)).toEqual([]);

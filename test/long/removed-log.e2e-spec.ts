@@ -12,7 +12,7 @@ afterAll(async () => {
   directory.remove();
 });
 
-it('a node ends when its log is moved away, says so at the next start, and serves when it is back', async () => {
+it('a node exits when its log is moved, explains it at the next start, and serves again once the log is back', async () => {
   const dataDir = join(directory.path, 'data');
   const [log, elsewhere] = [join(dataDir, 'log'), join(directory.path, 'elsewhere')];
   const variables = { DATABASE_URL: (await createNodeDatabase()).url };
@@ -21,11 +21,11 @@ it('a node ends when its log is moved away, says so at the next start, and serve
   const ended = node.ended();
   renameSync(log, elsewhere);
   expect(await ended).toEqual({ code: 1, signal: null });
-  expect(node.errors).toContain(`${log} was removed while the node ran`);
+  expect(node.errors).toContain(`${log} was removed while the node was running`);
 
   const { code, stderr } = await refusedBoot(dataDir, variables);
   expect(code).toBe(1);
-  expect(stderr).toContain('If DATA_DIR/log was missing, the one there now is new: replace it with the old one');
+  expect(stderr).toContain('If DATA_DIR/log was missing, a new one has been created: replace it with the old one');
 
   rmSync(log, { recursive: true });
   renameSync(elsewhere, log);

@@ -45,7 +45,7 @@ describe('restoreState', () => {
     return node;
   };
 
-  it('makes an empty database its own and starts at index 0', async () => {
+  it('claims an empty database and starts at index 0', async () => {
     const machine = await restore({ firstIndex: 1, lastIndex: 0 });
     expect(machine.position).toEqual(new StateMachine(aRowRegistry()).position);
     const [meta] = await dataSource.query<object[]>('SELECT * FROM raft_meta');
@@ -53,15 +53,15 @@ describe('restoreState', () => {
     expect((await restore()).hash).toBe(machine.hash);
   });
 
-  it('starts where the log of its cluster starts, and nowhere else', async () => {
+  it("starts only at its cluster's start index", async () => {
     const start = startIndexOf(identity.clusterId);
-    await expect(restore({ firstIndex: start + 2, lastIndex: start + 9 })).rejects.toThrow(/begins only at/);
+    await expect(restore({ firstIndex: start + 2, lastIndex: start + 9 })).rejects.toThrow(/the log starts at/);
     const machine = await restore({ firstIndex: start + 1, lastIndex: start });
     expect(machine.position).toEqual({ ...new StateMachine(aRowRegistry()).position, index: start });
     expect((await restore({ firstIndex: start + 1, lastIndex: start + 9 })).position).toEqual(machine.position);
   });
 
-  it('restores rows, position and first outcomes, and the log goes on from there', async () => {
+  it('restores rows, position and command outcomes, and continues from there', async () => {
     const node = await aStoppedNode();
     const machine = await restore();
     expect(machine.hash).toBe(node.machine.hash);
@@ -71,7 +71,7 @@ describe('restoreState', () => {
     expect(again).toMatchObject({ duplicate: true, outcome: { status: 'applied' } });
   });
 
-  it('gives the same state after any run of changes, restarts in between, as the log alone', async () => {
+  it('matches a replay of the log after any sequence of changes and restarts', async () => {
     const names = fc.constantFrom('a', 'b', 'c', 'd');
     const change: fc.Arbitrary<RowChanges> = fc.oneof(
       fc
@@ -121,32 +121,32 @@ describe('restoreState', () => {
       { clusterId: 'other' },
       /belongs to node node-1 \(first\) of cluster cluster.*DATABASE_URL or DATA_DIR/,
     ],
-    ['another node', { nodeId: 'node-2' }, /the data directory to node node-2.*DATABASE_URL or DATA_DIR/],
+    ['another node', { nodeId: 'node-2' }, /the data directory belongs to node node-2.*DATABASE_URL or DATA_DIR/],
     [
       'another incarnation',
       { incarnation: 'second' },
-      /data directory was emptied or replaced.*put the old data directory back/,
+      /data directory was emptied or replaced.*Put the old data directory back/,
     ],
-  ])('refuses a database of %s and says what to do', async (_what, other, message) => {
+  ])('rejects a database of %s and says what to do', async (_what, other, message) => {
     await aStoppedNode();
     await expect(restore(undefined, { ...identity, ...other })).rejects.toThrow(message);
   });
 
-  it('refuses a database that is ahead of the log', async () => {
+  it('rejects a database that is ahead of the log', async () => {
     await aStoppedNode();
     await expect(restore({ firstIndex: 1, lastIndex: 2 })).rejects.toThrow(
-      /stands at index 3, ahead of the log, which ends at 2.*newest data directory back/,
+      /is at index 3, ahead of the log, which ends at 2.*latest data directory back/,
     );
     await expect(restore({ firstIndex: 1, lastIndex: 3 })).resolves.toBeDefined();
   });
 
-  it('refuses a database behind the first entry of the log, and does not make it its own', async () => {
+  it("rejects a database that is behind the log's first entry, without claiming it", async () => {
     await expect(restore({ firstIndex: 500, lastIndex: 900 })).rejects.toThrow(
-      /stands at index 0, but the log begins only at 500.*newest database back/,
+      /is at index 0, but the log starts at 500.*latest database back/,
     );
     expect(await dataSource.query('SELECT * FROM raft_meta')).toEqual([]);
     await aStoppedNode();
-    await expect(restore({ firstIndex: 5, lastIndex: 9 })).rejects.toThrow(/begins only at 5/);
+    await expect(restore({ firstIndex: 5, lastIndex: 9 })).rejects.toThrow(/the log starts at 5/);
     await expect(restore({ firstIndex: 4, lastIndex: 9 })).resolves.toBeDefined();
   });
 
@@ -154,27 +154,27 @@ describe('restoreState', () => {
     ['changed', `UPDATE configs SET content = '{"a":2}'`],
     ['deleted', 'DELETE FROM configs'],
     ['added', `INSERT INTO users SELECT 'x', 'x@example.com', null, 'h', true, 1, now(), null, now(), null`],
-  ])('refuses rows that somebody %s in SQL', async (_what, sql) => {
+  ])('rejects rows that were %s with SQL', async (_what, sql) => {
     await aStoppedNode();
     await dataSource.query(sql);
-    await expect(restore()).rejects.toThrow(/do not give the hash.*at index 3.*backup/);
+    await expect(restore()).rejects.toThrow(/do not match the hash.*at index 3.*backup/);
   });
 
-  it('refuses rows without the record of whose they are', async () => {
+  it('rejects rows without an owner record', async () => {
     await aStoppedNode();
     await dataSource.query('DELETE FROM raft_meta');
-    await expect(restore()).rejects.toThrow(/has rows in \w+ but no record of the node/);
+    await expect(restore()).rejects.toThrow(/has rows in \w+ but no record of which node owns them/);
   });
 
-  it('gives an empty database to one of two nodes that want it at once', async () => {
+  it('lets only one of two concurrent nodes claim an empty database', async () => {
     const wanted = ['node-1', 'node-2'].map((nodeId) => restore(undefined, { ...identity, nodeId }));
     const ends = await Promise.allSettled(wanted);
     expect(ends.map(({ status }) => status).sort()).toEqual(['fulfilled', 'rejected']);
     const refused = ends.find((end) => end.status === 'rejected');
-    expect(String(refused?.reason)).toMatch(/at the same moment|belongs to node/);
+    expect(String(refused?.reason)).toMatch(/at the same time|belongs to node/);
   });
 
-  it('waits for a commit of the process before it that is still on its way', async () => {
+  it('waits for an in-flight commit of the previous process', async () => {
     await aStoppedNode();
     const before = dataSource.createQueryRunner();
     await before.startTransaction();
@@ -191,7 +191,7 @@ describe('restoreState', () => {
     expect((await restoring).position.index).toBe(4);
   });
 
-  it('makes what it starts from durable first', async () => {
+  it('makes the restored state durable before starting from it', async () => {
     await restore();
     const behind = async (): Promise<{ readonly end: string; readonly is_behind: boolean }> => {
       const [found] = await dataSource.query<{ end: string; is_behind: boolean }[]>(
@@ -208,7 +208,7 @@ describe('restoreState', () => {
         await manager.query('SET LOCAL synchronous_commit = off');
         await manager.query('UPDATE raft_meta SET applied_index = applied_index');
       });
-    // Otherwise the server soon makes the commit durable by itself.
+    // Otherwise the server would soon flush the commit on its own.
     await slowWriter("ALTER SYSTEM SET wal_writer_delay = '10s'");
     let commit = await behind();
     for (let tries = 0; tries < 100 && !commit.is_behind; tries++) {

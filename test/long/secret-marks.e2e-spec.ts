@@ -23,7 +23,10 @@ import { People } from './secret-marks/people';
 import type { Place } from './secret-marks/story';
 import { writeEverywhere } from './secret-marks/story';
 
-/** Only in values of secrets, and beside them in what everybody may see: where that is found, the other would be found too. */
+/**
+ * `secretCanary` appears only in secret values. `publicCanary` appears next to them in public data, as a control that
+ * shows the search works.
+ */
 const [hidden, shown] = [new Mark(), new Mark()];
 const directory = temporaryDirectory();
 const told: string[] = [];
@@ -58,9 +61,15 @@ beforeAll(async () => {
   hooks = await WebhookReceiver.start();
   if (withoutRedis === undefined) redis = await RedisServer.start();
   const variables = {
-    ...{ LOG_LEVEL: 'trace', SECRETS_KEYS: secretsKeys, READ_WORKERS: '1', WEBHOOK_ALLOWED_HOSTS: '127.0.0.1' },
-    ...{ JWT_SECRETS: `${signingSecret.kid}:${signingSecret.secret}`, OTEL_EXPORTER_OTLP_ENDPOINT: traces.url },
-    ...{ OTEL_METRICS_EXPORTER: 'otlp', OTEL_METRIC_EXPORT_INTERVAL: '1000', OTEL_BSP_SCHEDULE_DELAY: '200' },
+    LOG_LEVEL: 'trace',
+    SECRETS_KEYS: secretsKeys,
+    READ_WORKERS: '1',
+    WEBHOOK_ALLOWED_HOSTS: '127.0.0.1',
+    JWT_SECRETS: `${signingSecret.kid}:${signingSecret.secret}`,
+    OTEL_EXPORTER_OTLP_ENDPOINT: traces.url,
+    OTEL_METRICS_EXPORTER: 'otlp',
+    OTEL_METRIC_EXPORT_INTERVAL: '1000',
+    OTEL_BSP_SCHEDULE_DELAY: '200',
     ...(redis && { REDIS_URL: redis.url, REDIS_MIRROR: 'true' }),
   };
   cluster = await ClusterOfProcesses.create({ size: 1, databases: 'own', variables });
@@ -79,8 +88,15 @@ beforeAll(async () => {
   const content = { port: 1, host: { $secret: 'db' } };
   const { key } = await world.aConfig(cast.project, cast.schema, 'app', content);
   const usual = {
-    ...{ ...(await aDelivery(cast)), projectId: cast.project.id, schemaId: cast.schema.id, key, version: 1 },
-    ...{ userId: cast.viewer.userId, code: 'forbidden', nodeId: 'node-1', name: 'db' },
+    ...(await aDelivery(cast)),
+    projectId: cast.project.id,
+    schemaId: cast.schema.id,
+    key,
+    version: 1,
+    userId: cast.viewer.userId,
+    code: 'forbidden',
+    nodeId: 'node-1',
+    name: 'db',
   };
   await people.useEverything(cast, usual);
   await people.confuse(`${hidden.word}-confused`, usual);
@@ -115,7 +131,7 @@ async function useCommands(world: RemoteWorld): Promise<readonly string[]> {
   }
 }
 
-it('the marks are found in every writing of a value, and in parts of it', () => {
+it('canaries are found in every encoding of a value, and in parts of it', () => {
   const value = hidden.value('any');
   const base64 = ['', '1', '12'].map((before) => Buffer.from(before + value).toString('base64'));
   const writings = [
@@ -130,7 +146,7 @@ it('the marks are found in every writing of a value, and in parts of it', () => 
   expect(hidden.foundIn(shown.value('any'))).toEqual([]);
 });
 
-it('services get the values, and so does the cache file of the library, which only its owner can read', async () => {
+it("services get the secret values, and so does the SDK's cache file, which only its owner can read", async () => {
   for (const place of [shop, live]) {
     const { content } = (await (await asService(node.url, place)).json()) as {
       readonly content: { readonly password: string };
@@ -140,7 +156,11 @@ it('services get the values, and so does the cache file of the library, which on
   const cacheFile = join(directory.path, 'cache.json');
   const warnings: string[] = [];
   const service = await connect<Record<string, { readonly password: string }>>({
-    ...{ urls: node.url, apiKey: shop.apiKey, app: 'shop', cacheFile, waitMs: 60_000 },
+    urls: node.url,
+    apiKey: shop.apiKey,
+    app: 'shop',
+    cacheFile,
+    waitMs: 60_000,
     warn: (warning) => warnings.push(String(warning)),
   });
   expect(service.get('login').password).toBe(hidden.value('after a crash'));
@@ -150,8 +170,8 @@ it('services get the values, and so does the cache file of the library, which on
   expect(warnings).toEqual([]);
 });
 
-describe('the values are not found', () => {
-  it('in any answer to people, whatever they asked', () => {
+describe('secret values do not appear', () => {
+  it('in any response to a user', () => {
     const { answers } = people;
     expect(answers.length).toBeGreaterThan(300);
     expect(answers.filter(({ status }) => status >= 400).length).toBeGreaterThan(100);
@@ -163,7 +183,7 @@ describe('the values are not found', () => {
     expect(hidden.foundIn(told.join('\n'))).toEqual([]);
   });
 
-  it('in the log at any level, traces and metrics', async () => {
+  it('in the log at any level, in traces or in metrics', async () => {
     await eventually('metrics were pushed', () => traces.metrics.length > 0);
     const metrics = await (await fetch(`${node.url}/metrics`)).text();
     expect([node.log, traces.text, metrics].map((text) => text.length > 10_000)).toEqual([true, true, true]);
@@ -171,13 +191,13 @@ describe('the values are not found', () => {
   });
 
   it('in webhooks', async () => {
-    await eventually('several came', () => hooks.received.length > 5);
+    await eventually('several deliveries arrive', () => hooks.received.length > 5);
     expect(hidden.foundIn(JSON.stringify(hooks.received.map(({ headers, body }) => [headers, body])))).toEqual([]);
   });
 
   itUnless(withoutRedis, 'in Redis', async () => {
     const client = redis!.client;
-    const text = await eventually('the copy is complete', async () => {
+    const text = await eventually('the mirror is complete', async () => {
       const keys = await client.keys('cfg:*');
       const all = JSON.stringify(await Promise.all(keys.map((key) => client.hgetall(key))));
       return all.includes(shown.word) && all;
@@ -185,7 +205,7 @@ describe('the values are not found', () => {
     expect(hidden.foundIn(text)).toEqual([]);
   });
 
-  it('in a backup, which starts without the key, and has the values with it', async () => {
+  it('in a backup, which restores without the key and serves the values once it has the key', async () => {
     const { bytes } = await backupOf(cluster, node);
     const text = gunzipSync(bytes);
     expect(shown.foundIn(text)).not.toEqual([]);
@@ -200,7 +220,7 @@ describe('the values are not found', () => {
       expect(refused.status).toBe(503);
       expect(await refused.json()).toMatchObject({
         code: 'secrets-key-missing',
-        detail: 'The secret db is encrypted with the key "a", which SECRETS_KEYS of this node does not have.',
+        detail: 'The secret db is encrypted with the key "a", which is missing from SECRETS_KEYS on this node.',
       });
       await restored.stop();
       await restored.start({ SECRETS_KEYS: secretsKeys });
@@ -210,7 +230,7 @@ describe('the values are not found', () => {
     }
   });
 
-  it('in PostgreSQL, in the log of the cluster, and in any file of a node or of one that joined it', async () => {
+  it('in PostgreSQL, the Raft log, or any file of the first or a joined node', async () => {
     const second = await cluster.join('node-2');
     await second.start();
     await cluster.converged();
@@ -224,7 +244,7 @@ describe('the values are not found', () => {
       const files = await everyFile(each.dataDir);
       const having = (mark: Mark): readonly string[] =>
         files.filter((file) => mark.foundIn(readFileSync(file)).length > 0);
-      // The log, and the files and the write-ahead log of PostgreSQL.
+      // The Raft log, and PostgreSQL's data files and WAL.
       expect(having(shown).length).toBeGreaterThan(1);
       expect(having(hidden)).toEqual([]);
       expect(hidden.foundIn(each.log)).toEqual([]);

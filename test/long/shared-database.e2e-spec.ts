@@ -42,7 +42,7 @@ describe('replicas that share a database', () => {
   });
   afterAll(() => replicas.close());
 
-  it('take changes each, and show them with their history on all', async () => {
+  it('each accept writes, and all serve them with their history', async () => {
     await aConfig(one, 'checkout');
     const path = `/v1/projects/${project.id}/configs/checkout`;
     for (const [at, client] of [two, one, two].entries()) {
@@ -55,7 +55,7 @@ describe('replicas that share a database', () => {
     }
   });
 
-  it('hide on both what one deletes, and show it again when the other brings it back', async () => {
+  it('all hide what one deletes, and all show it again when another restores it', async () => {
     const make = (path: string, body: object) => ask<{ id: string }>(one, 'POST', path, body);
     const [schema, user, shop] = [
       await make('/v1/schemas', { name: 'for a day', content: {} }),
@@ -65,7 +65,7 @@ describe('replicas that share a database', () => {
     await make(`/v1/projects/${shop.id}/configs`, { key: 'web', schemaId: schema.id, content: 1 });
     const hooks = `/v1/projects/${project.id}/webhooks`;
     const webhook = await make(hooks, { url: `${replicas.nodes[0]?.url}/hook`, events: ['webhook.disabled'] });
-    // The project first, because its config uses the schema.
+    // Delete the project first, because its config uses the schema.
     const paths = [`/v1/projects/${shop.id}`, `${hooks}/${webhook.id}`, `/v1/users/${user.id}`];
     const statuses = async (client: ApiClient | undefined, wanted: readonly string[]) =>
       Promise.all(wanted.map(async (path) => (await client?.send('GET', path))?.status));
@@ -80,16 +80,16 @@ describe('replicas that share a database', () => {
     expect(await ask(two, 'POST', `/v1/schemas/${schema.id}/restore`)).toMatchObject({ name: 'for a day', version: 1 });
   });
 
-  it('open no more connections than DATABASE_POOL_MAX says, and answer all who ask for history', async () => {
+  it('stay within DATABASE_POOL_MAX while serving many concurrent history requests', async () => {
     await aConfig(one, 'asked-for');
     const asked = Array.from({ length: 80 }, (_, n) => revisions(replicas.clients[n % 2], 'asked-for'));
     expect(await Promise.all(asked)).toEqual(asked.map(() => [1]));
-    // Idle ones stay open for ten seconds.
+    // Idle connections stay open for ten seconds, so they are still counted.
     expect(await replicas.countConnections()).toBeLessThanOrEqual(2 * 10);
   });
 
-  it('are listed as long as they live, understand the newest commands, and hold the same state', async () => {
-    // One that has no time to say that it lives is left out until it does.
+  it('are listed while alive, run at the latest cluster version, and have the same state', async () => {
+    // A replica that is too busy to send its heartbeat is omitted until it does.
     const clusters = await eventually('each lists both', async () => {
       const found = await Promise.all([one, two].map((client) => ask<Cluster>(client, 'GET', '/v1/cluster')));
       return found.every(({ members }) => members.length === 2) ? found : undefined;
@@ -112,12 +112,12 @@ describe('replicas that share a database', () => {
     ['POST', 'members/replica-2/promote', {}],
     ['POST', 'members/replica-2/demote', {}],
     ['DELETE', 'members/replica-2', undefined],
-  ])('answer %s /v1/cluster/%s with 409 and the reason', async (method, path, body) => {
+  ])('reject %s /v1/cluster/%s with 409', async (method, path, body) => {
     const answer = await one?.send(method, `/v1/cluster/${path}`, body);
     expect(answer).toMatchObject({ status: 409, body: { code: 'replicas-come-and-go' } });
   });
 
-  it('pass leadership on, by name too', async () => {
+  it('transfer leadership to a named replica', async () => {
     for (const to of ['replica-2', 'replica-1']) {
       const cluster = await ask<Cluster>(two, 'POST', '/v1/cluster/leader/transfer', { to });
       expect(cluster.leaderId).toBe(to);
@@ -126,12 +126,12 @@ describe('replicas that share a database', () => {
     expect(answer).toMatchObject({ status: 404, body: { code: 'member-not-found' } });
   });
 
-  it('ask each other which instances they know', async () => {
+  it('query each other for connected instances', async () => {
     const path = `/v1/projects/${project.id}/instances`;
     expect(await ask(one, 'GET', path)).toMatchObject({ unreachableNodes: [] });
   });
 
-  it('go on, history included, when the one that writes the tables is killed', async () => {
+  it('keep working, including history, when the replica that writes the tables is killed', async () => {
     const { leaderId } = await ask<Cluster>(one, 'GET', '/v1/cluster');
     const leader = leaderId === 'replica-1' ? 0 : 1;
     await replicas.nodes[leader]?.kill();
@@ -147,13 +147,13 @@ describe('replicas that share a database', () => {
   });
 });
 
-describe.each(releaseNames)('what release %s stored', (name) => {
+describe.each(releaseNames)('the data of release %s', (name) => {
   const release = new Release(name);
   let replicas: SharedReplicas;
   beforeAll(async () => (replicas = await SharedReplicas.start(2, release.variables)));
   afterAll(() => replicas.close());
 
-  it('moves to replicas that share a database by backup and restore, whole and on each of them', async () => {
+  it('moves to shared-database replicas by backup and restore, and is complete on each', async () => {
     const [first, second] = replicas.nodes;
     await release.restoreInto(first?.url ?? '');
     expect(await release.changedAnswers(first?.url ?? '', release.answersOfBackup)).toEqual({});

@@ -15,10 +15,10 @@ function isRunning(pid: number): boolean {
   }
 }
 
-/** Longer than a node is sure of its lock without looking. */
+/** Longer than a node trusts its lock without rechecking it. */
 const pauseMs = 3_000;
 
-describe('a node that stood still', () => {
+describe('a node that was paused', () => {
   const directory = temporaryDirectory();
   let node: NodeProcess;
   let client: ApiClient;
@@ -46,8 +46,8 @@ describe('a node that stood still', () => {
       () => 'not answered',
     );
 
-  it('and still has its data directory goes on', async () => {
-    // A connection that was kept would be over its time when the node comes back.
+  it('continues if it still owns its data directory', async () => {
+    // Close the keep-alive connection, which would time out during the pause.
     await fetch(`${node.url}/health`, { headers: { connection: 'close' } });
     process.kill(node.pid, 'SIGSTOP');
     const answers = Promise.all([read(), tryWrite()]);
@@ -56,18 +56,18 @@ describe('a node that stood still', () => {
     expect(await answers).toEqual(['answered', 'answered']);
   });
 
-  it('while another took its data directory writes nothing and answers nothing, and ends', async () => {
+  it('exits without writing or responding if another process took its data directory', async () => {
     const { pid } = node;
     process.kill(pid, 'SIGSTOP');
     const answers = Promise.all([read(), tryWrite(), read(), tryWrite()]);
     await wait(pauseMs);
-    // As a process elsewhere does it that finds the lock untouched.
+    // Take over the lock, as a process in another container does when it finds the lock stale.
     const owner = JSON.parse(readFileSync(lock(), 'utf8')) as Record<string, unknown>;
     writeFileSync(`${lock()}.new`, JSON.stringify({ ...owner, token: 'another', pid: 7, world: 'another container' }));
     renameSync(`${lock()}.new`, lock());
     process.kill(pid, 'SIGCONT');
     expect(await answers).toEqual(Array(4).fill('not answered'));
-    await eventually('it has ended', () => !isRunning(pid));
+    await eventually('it has exited', () => !isRunning(pid));
     expect(node.output).toContain('was taken by process 7');
   });
 });

@@ -39,7 +39,7 @@ function named(spans: readonly ReceivedSpan[], name: string): ReceivedSpan {
   return found;
 }
 
-describe('traces of one node', () => {
+describe("a single node's traces", () => {
   let receiver: OtlpReceiver;
   let node: NodeProcess;
   let world: RemoteWorld;
@@ -60,7 +60,7 @@ describe('traces of one node', () => {
   });
   afterAll(() => receiver.stop());
 
-  it('tell of a PUT from the request to disk, state and database, below what the caller named', async () => {
+  it("follow a PUT from the request to the disk, state and database, under the caller's span", async () => {
     const { trace, parent } = aTrace();
     await world
       .asAdmin('put', `/v1/projects/${project.id}/configs/app`)
@@ -83,7 +83,7 @@ describe('traces of one node', () => {
     expect(spans.every(({ ms }) => ms >= 0)).toBe(true);
   });
 
-  it('tell of the read barrier and of a query of history', async () => {
+  it('include the read barrier and history queries', async () => {
     const { trace, parent } = aTrace();
     await world
       .asAdmin('get', `/v1/projects/${project.id}/configs/app/revisions`)
@@ -95,7 +95,7 @@ describe('traces of one node', () => {
     expect(named(spans, 'postgresql SELECT config_revisions').parent).toBe(named(spans, route).id);
   });
 
-  it('tell of a call to somebody else, and go with it', async () => {
+  it('include outgoing calls, and propagate the trace context to them', async () => {
     const { trace, parent } = aTrace();
     const { body: user } = await world
       .asAdmin('post', '/v1/users')
@@ -116,7 +116,7 @@ describe('traces of one node', () => {
   it.each([
     ['/v1/read/:apiKey/:key', () => `/v1/read/${project.apiKey}/app`, () => ({})],
     ['/v1/read/:apiKeyOrKey', () => '/v1/read/app', () => ({ 'X-API-Key': project.apiKey })],
-  ])('tell of a read by %s, with its barrier', async (route, path, headers) => {
+  ])('include a read through %s, with its barrier', async (route, path, headers) => {
     const { trace, parent } = aTrace();
     await world
       .http('get', path())
@@ -127,7 +127,7 @@ describe('traces of one node', () => {
     expect(named(spans, 'read barrier').parent).toBe(named(spans, `GET ${route}`).id);
   });
 
-  it('leave out what the caller left out', async () => {
+  it('omit requests that the caller did not sample', async () => {
     const [out, recorded] = [aTrace(), aTrace()];
     const read = (traceparent: string) =>
       world.http('get', `/v1/read/${project.apiKey}/app`).set({ traceparent }).expect(200);
@@ -138,16 +138,16 @@ describe('traces of one node', () => {
     expect(receiver.spans.filter(({ trace }) => trace === out.trace)).toEqual([]);
   });
 
-  it('begin one of their own without a traceparent, or with one that is none', async () => {
+  it('start a new trace if traceparent is invalid', async () => {
     const before = receiver.spans.length;
     const bad = ['00-00000000000000000000000000000000-0000000000000000-01', 'nonsense'];
     for (const traceparent of bad) await world.http('get', '/v1/users').set({ traceparent }).expect(401);
     const own = () => receiver.spans.slice(before).filter(({ name, parent }) => name === 'GET /v1/users' && !parent);
-    await eventually('both have come', () => own().length >= 2);
+    await eventually('both spans arrive', () => own().length >= 2);
     expect(own()).toHaveLength(2);
   });
 
-  it('carry the name of service and node, and go with the headers that were set', () => {
+  it('carry the service and node names, and are sent with the configured headers', () => {
     expect(receiver.resources[0]).toMatchObject({
       'service.name': 'the-service',
       'service.instance.id': 'node-1',
@@ -156,18 +156,18 @@ describe('traces of one node', () => {
     expect(receiver.headers[0]).toMatchObject({ 'x-tenant': 'one tenant' });
   });
 
-  it('are named by the log line of their request', async () => {
+  it("are referenced by their request's log line", async () => {
     const { trace, parent } = aTrace();
     await world.asAdmin('get', '/v1/users').set('traceparent', `00-${trace}-${parent}-01`).expect(200);
     await receiver.trace(trace, ['GET /v1/users']);
-    const line = await eventually('the line is there', () =>
+    const line = await eventually('the line is logged', () =>
       node.output.split('\n').find((text) => text.includes(trace) && text.endsWith('}')),
     );
     const [span] = receiver.spans.filter((found) => found.trace === trace && found.name === 'GET /v1/users');
     expect(JSON.parse(line)).toMatchObject({ trace_id: trace, span_id: span?.id, msg: 'request completed' });
   });
 
-  it('hold no key, token, password or content', () => {
+  it('contain no key, token, password or content', () => {
     expect(receiver.text).not.toBe('');
     for (const secret of [
       project.apiKey,
@@ -179,7 +179,7 @@ describe('traces of one node', () => {
       expect(receiver.text.includes(secret)).toBe(false);
   });
 
-  it('are sent to the last when the node stops', async () => {
+  it('are flushed when the node stops', async () => {
     const { trace, parent } = aTrace();
     const read = { traceparent: `00-${trace}-${parent}-01` };
     await world.http('get', `/v1/read/${project.apiKey}/app`).set(read).expect(200);
@@ -189,7 +189,7 @@ describe('traces of one node', () => {
 });
 
 describe('traces of a node with read workers', () => {
-  it('have the reads that their caller has sampled', async () => {
+  it('include the reads that the caller sampled', async () => {
     const receiver = await OtlpReceiver.start();
     try {
       const node = await aNode('workers', { OTEL_EXPORTER_OTLP_ENDPOINT: receiver.url, READ_WORKERS: '2' });
@@ -213,8 +213,8 @@ describe('traces of a node with read workers', () => {
   });
 });
 
-describe('a node whose receiver of traces is away', () => {
-  it('serves, says so once, asks it less and less, and stops in time', async () => {
+describe('a node whose trace receiver is unavailable', () => {
+  it('keeps serving, logs one warning, opens the circuit, and stops in time', async () => {
     const port = await freePort();
     const node = await aNode('away', {
       OTEL_EXPORTER_OTLP_ENDPOINT: `http://127.0.0.1:${port}`,
@@ -225,20 +225,20 @@ describe('a node whose receiver of traces is away', () => {
       expect((await fetch(`${node.url}/health`)).status).toBe(200);
       await wait(100);
     }
-    await eventually('it is not asked any more', async () => {
+    await eventually('the circuit is open', async () => {
       await fetch(`${node.url}/health`);
       const text = await (await fetch(`${node.url}/metrics`)).text();
       return /^config_guardian_circuit_state\{to="otlp",use="traces"\} 2$/m.test(text);
     });
-    // A node that does not stop in time ends with another code.
+    // A node that does not stop in time exits with a non-zero code.
     const { code } = await node.stop();
-    expect(node.output.match(/traces cannot be sent/g)).toHaveLength(1);
+    expect(node.output.match(/failed to export traces/g)).toHaveLength(1);
     expect(code).toBe(0);
   });
 });
 
 describe('a node without an endpoint', () => {
-  it('loads nothing of the SDK', async () => {
+  it('does not load the OpenTelemetry SDK', async () => {
     const node = await aNode('untraced', {
       NODE_OPTIONS: `--require=${join(__dirname, '..', 'support', 'loaded-modules.cjs')}`,
     });

@@ -12,18 +12,18 @@ import type { TestDatabase } from '../support/postgres';
 import { isRoot, temporaryDirectory } from '../support/postgres-directory';
 import { adminPassword } from '../support/remote-world';
 
-/** More than a pipe holds. */
+/** Enough log lines to fill a pipe. */
 const requests = 400;
 const mayMount =
   isRoot && spawnSync('unshare', ['-m', 'mount', '-t', 'tmpfs', 'tmpfs', '/mnt'], { stdio: 'ignore' }).status === 0;
 
-/** Which of the requests below have a whole line in a log. */
+/** Returns the numbers of the test's requests that have a complete line in the log. */
 const numbersIn = (log: string): readonly number[] =>
   [...log.matchAll(/^\{.*"path":"\/v1\/nowhere\/[^"]*\/(\d+)".*\}$/gm)].map(([, number]) => Number(number));
 
 const main = join(__dirname, '..', '..', 'dist', 'apps', 'server', 'src', 'main.js');
 
-describe('a node whose log', () => {
+describe("a node's log output", () => {
   const directory = temporaryDirectory();
   let database: TestDatabase;
   let child: ChildProcess;
@@ -65,13 +65,13 @@ describe('a node whose log', () => {
     }
   }
 
-  async function stopped(): Promise<readonly [number | null, NodeJS.Signals | null] | 'still there'> {
+  async function stopped(): Promise<readonly [number | null, NodeJS.Signals | null] | 'still running'> {
     const end = once(child, 'exit') as Promise<[number | null, NodeJS.Signals | null]>;
     child.kill('SIGTERM');
-    return Promise.race([end, wait(patienceMs, 'still there' as const, { ref: false })]);
+    return Promise.race([end, wait(patienceMs, 'still running' as const, { ref: false })]);
   }
 
-  it('nobody reads answers on, and ends when it is told to', async () => {
+  it('does not block requests or shutdown when nothing reads it', async () => {
     await spawned('pipe');
     await isReady();
     child.stdout?.pause();
@@ -79,7 +79,7 @@ describe('a node whose log', () => {
     expect(await stopped()).toEqual([0, null]);
   });
 
-  it('lost its reader before its first line answers on, and ends when it is told to', async () => {
+  it('does not block requests or shutdown when its reader closes before the first line', async () => {
     await spawned('pipe');
     child.stdout?.destroy();
     await isReady();
@@ -87,7 +87,7 @@ describe('a node whose log', () => {
     expect(await stopped()).toEqual([0, null]);
   });
 
-  it('is on a full disk answers on, says so once, and ends when it is told to', async () => {
+  it('does not block requests or shutdown on a full disk, which is reported once', async () => {
     if (!existsSync('/dev/full')) return void process.stdout.write('SKIPPED: this system has no /dev/full\n');
     const full = openSync('/dev/full', 'w');
     try {
@@ -95,13 +95,13 @@ describe('a node whose log', () => {
       await isReady();
       await ask();
       expect(await stopped()).toEqual([0, null]);
-      expect(complaints.match(/the log cannot be written.*/g)).toEqual([expect.stringContaining('ENOSPC')]);
+      expect(complaints.match(/cannot write to the log.*/g)).toEqual([expect.stringContaining('ENOSPC')]);
     } finally {
       closeSync(full);
     }
   });
 
-  it('fills the disk keeps its lines, writes them when there is room, and ends when it is told to', async () => {
+  it('is buffered while the disk is full, and written once there is space', async () => {
     if (!mayMount) return void process.stdout.write('SKIPPED: mounting a small disk needs root\n');
     const disk = join(directory.path, 'disk');
     mkdirSync(disk);
@@ -116,11 +116,11 @@ describe('a node whose log', () => {
       expect(statSync(file).size).toBe(64 * 1024);
       await ask();
       execFileSync('mount', ['-o', 'remount,size=16m', disk]);
-      const written = await eventually('what was kept is written', () => {
+      const written = await eventually('the buffered lines are written', () => {
         const numbers = numbersIn(readFileSync(file, 'utf8'));
         return numbers.length >= 2 * requests ? numbers : undefined;
       });
-      // Nothing is cut, doubled or lost around the place where the disk was full.
+      // No line is truncated, duplicated or lost around the point where the disk filled up.
       const once = Array.from({ length: requests }, (_, n) => n);
       expect(written).toEqual([...once, ...once]);
       expect(await stopped()).toEqual([0, null]);
@@ -131,14 +131,14 @@ describe('a node whose log', () => {
     }
   });
 
-  it('has to tell of signals that mean nothing goes on, says so, opens no inspector, and then loses its reader', async () => {
+  it('reports ignored signals without opening an inspector, and survives losing its reader', async () => {
     await spawned('pipe');
     let output = '';
     child.stdout?.setEncoding('utf8').on('data', (text: string) => (output += text));
     await isReady();
     const signals = ['SIGHUP', 'SIGUSR1', 'SIGUSR2'] as const;
     for (const signal of signals) child.kill(signal);
-    await eventually('each is told', () => signals.every((signal) => output.includes(`${signal} means nothing`)));
+    await eventually('each signal is logged', () => signals.every((signal) => output.includes(`ignoring ${signal}`)));
     await isReady();
     expect(complaints).not.toContain('Debugger listening');
     child.stdout?.destroy();

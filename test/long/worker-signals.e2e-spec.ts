@@ -4,12 +4,12 @@ import { join } from 'node:path';
 import type { Socket } from 'node:net';
 
 const entry = join(__dirname, '..', '..', 'dist', 'apps', 'server', 'src', 'read', 'workers', 'read-worker.js');
-/** Sends the signal as soon as the worker's own code asks for a module of Node's, with most of its loading before it. */
+/** Sends the signal when the worker first requires a Node module, before most of its code has loaded. */
 const early = join(__dirname, '..', 'support', 'signal-while-loading.cjs');
 
 describe('a read worker', () => {
   it.each(['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGUSR1', 'SIGUSR2'] as const)(
-    'that hears %s while it loads lives on, opens no inspector, and ends with its channel',
+    'survives %s while loading, opens no inspector, and exits when its channel closes',
     async (signal) => {
       const worker = fork(entry, [], {
         serialization: 'advanced',
@@ -21,7 +21,7 @@ describe('a read worker', () => {
       worker.stderr?.setEncoding('utf8').on('data', (text: string) => (errors += text));
       const end = once(worker, 'exit');
       const channel = worker.stdio[4] as Socket;
-      // Its counts, which come when all is loaded; or nothing, because it has ended.
+      // Wait for its first counts, which it sends once loaded, or for it to exit.
       await Promise.race([once(channel, 'data'), end]);
       channel.destroy();
       expect(await end).toEqual([0, null]);

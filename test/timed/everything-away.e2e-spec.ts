@@ -15,7 +15,7 @@ import { adminPassword } from '../support/remote-world';
 const contractMs = 10_000;
 const fastClock = join(__dirname, '..', 'support', 'fast-clock.cjs');
 
-/** It takes connections and says nothing, or nobody listens there. */
+/** An endpoint that either accepts connections and never responds, or refuses them. */
 class AwayPlace {
   readonly #sockets = new Set<Socket>();
   #server: Server | undefined;
@@ -40,7 +40,7 @@ class AwayPlace {
 const kinds = ['a closed port', 'a black hole'] as const;
 type Kind = (typeof kinds)[number];
 
-describe.each(kinds)('with %s for everything outside, a node', (kind) => {
+describe.each(kinds)('a node whose external services are all %s', (kind) => {
   const directory = temporaryDirectory();
   const nodes: NodeProcess[] = [];
   let place: AwayPlace;
@@ -64,11 +64,19 @@ describe.each(kinds)('with %s for everything outside, a node', (kind) => {
   async function aNode(name: string, databaseUrl: string, variables = {}): Promise<NodeProcess> {
     const url = `http://127.0.0.1:${place.port}`;
     const node = await NodeProcess.on(join(directory.path, name), {
-      ...{ ADMIN_PASSWORD: adminPassword, LOG_LEVEL: 'info', DATABASE_URL: databaseUrl, REQUEST_TIMEOUT: '5s' },
-      ...{ REDIS_URL: `redis://127.0.0.1:${place.port}/0`, REDIS_MIRROR: 'true' },
-      ...{ RATE_LIMIT_READ: '1000', RATE_LIMIT_ADMIN: '1000' },
-      ...{ OTEL_EXPORTER_OTLP_ENDPOINT: url, OTEL_METRICS_EXPORTER: 'otlp', OTEL_METRIC_EXPORT_INTERVAL: '200' },
-      ...{ OTEL_BSP_SCHEDULE_DELAY: '200', SECURITY_NOTICES_URL: `${url}/notices` },
+      ADMIN_PASSWORD: adminPassword,
+      LOG_LEVEL: 'info',
+      DATABASE_URL: databaseUrl,
+      REQUEST_TIMEOUT: '5s',
+      REDIS_URL: `redis://127.0.0.1:${place.port}/0`,
+      REDIS_MIRROR: 'true',
+      RATE_LIMIT_READ: '1000',
+      RATE_LIMIT_ADMIN: '1000',
+      OTEL_EXPORTER_OTLP_ENDPOINT: url,
+      OTEL_METRICS_EXPORTER: 'otlp',
+      OTEL_METRIC_EXPORT_INTERVAL: '200',
+      OTEL_BSP_SCHEDULE_DELAY: '200',
+      SECURITY_NOTICES_URL: `${url}/notices`,
       ...variables,
     });
     nodes.push(node);
@@ -77,17 +85,17 @@ describe.each(kinds)('with %s for everything outside, a node', (kind) => {
   const away = (): string => `postgresql://nobody@127.0.0.1:${place.port}/nothing`;
 
   function expectOrder({ code, signal, ms }: NodeEnd, { output }: NodeProcess): void {
-    console.log(`${expect.getState().currentTestName}: ended with ${code} after ${Math.round(ms)} ms`);
+    console.log(`${expect.getState().currentTestName}: exited with ${code} after ${Math.round(ms)} ms`);
     expect({ code, signal, output }).toEqual({ code: 0, signal: null, output });
     expect(ms).toBeLessThan(contractMs);
-    expect(output).toMatch(/the node has stopped after \d+ ms/);
+    expect(output).toMatch(/shutdown completed in \d+ ms/);
     const errors = output
       .split('\n')
       .filter((line) => /"level":(50|60)/.test(line) && !line.includes('request failed'));
     expect(errors).toEqual([]);
   }
 
-  it('starts, serves all, goes on reading when its database goes away too, and ends in time', async () => {
+  it('starts, serves everything, keeps serving reads when its database also fails, and stops in time', async () => {
     const node = await aNode('served', proxy.url);
     await node.start();
     const client = new ApiClient(node.url);
@@ -98,7 +106,7 @@ describe.each(kinds)('with %s for everything outside, a node', (kind) => {
     await client.ask('POST', configs, { key: 'app', schemaId: schema.id, content: 1 });
     const user = { email: 'ada@example.com', password: 'nine purple lanterns' };
     const { id } = await client.ask<{ id: string }>('POST', '/v1/users', user);
-    // Of which nobody can be told.
+    // This triggers a security notice, which cannot be delivered.
     await client.ask('PATCH', `/v1/users/${id}`, { email: 'ada@example.org' });
     const ready = await eventually('it is ready', async () => {
       const { status, body } = await client.send('GET', '/ready');
@@ -108,7 +116,7 @@ describe.each(kinds)('with %s for everything outside, a node', (kind) => {
 
     if (kind === 'a closed port') await proxy.close();
     else proxy.pause();
-    const unready = await eventually('its database is missed', async () => {
+    const unready = await eventually('the database outage is detected', async () => {
       const { status, body } = await client.send('GET', '/ready');
       return status === 503 ? body : undefined;
     });
@@ -117,7 +125,7 @@ describe.each(kinds)('with %s for everything outside, a node', (kind) => {
       const { status, body } = await client.send('GET', path);
       expect([path, status, body]).toEqual([path, 200, expect.objectContaining({ content: 1 })]);
     }
-    // It is durable in the log, so it is acknowledged; what needs the database is refused in time.
+    // A write is acknowledged because it is durable in the log. A request that needs the database fails in time.
     const written = await client.send('PUT', `${configs}/app`, { content: 2, expectedVersion: 1 });
     expect(written.status).toBe(200);
     const history = await client.send('GET', `${configs}/app/revisions`);
@@ -131,7 +139,7 @@ describe.each(kinds)('with %s for everything outside, a node', (kind) => {
     expectOrder(await node.stop(), node);
   });
 
-  it('waits for a database that is not there at its start, says so, and ends in time when it is told to', async () => {
+  it('waits for an unavailable database at startup, logs that, and stops in time', async () => {
     const node = await aNode('waits', away());
     node.launch();
     await eventually('it answers', async () => (await fetch(`${node.url}/health`).catch(() => undefined))?.ok === true);
@@ -139,11 +147,11 @@ describe.each(kinds)('with %s for everything outside, a node', (kind) => {
     expect((await fetch(`${node.url}/metrics`)).status).toBe(200);
     const read = await fetch(`${node.url}/v1/read/app`, { headers: { 'x-api-key': `cfg_${'a'.repeat(43)}` } });
     expect([read.status, await read.json()]).toEqual([503, expect.objectContaining({ code: 'not-ready' })]);
-    await eventually('it says what it waits for', () => node.output.includes('waiting for the database'));
+    await eventually('the wait is logged', () => node.output.includes('waiting for the database'));
     expectOrder(await node.stop(), node);
   });
 
-  it('gives the database up after a minute, with one line that says what to do', async () => {
+  it('gives up on the database after a minute, with one line that says what to do', async () => {
     const node = await aNode('gives-up', away(), { NODE_OPTIONS: `--require=${fastClock}` });
     node.launch();
     expect(await node.ended()).toEqual({ code: 1, signal: null });

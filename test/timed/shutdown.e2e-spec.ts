@@ -17,8 +17,10 @@ import { adminEmail, adminPassword } from '../support/remote-world';
 
 const contractMs = 10_000;
 
-/** SIGTERM ends a node in order, in time, and with every request answered, whatever state its parts are in. */
-describe('a node that is told to stop', () => {
+/**
+ * SIGTERM must stop a node cleanly and in time, with a response to every request, whatever state its components are in.
+ */
+describe('a node that receives SIGTERM', () => {
   const directory = temporaryDirectory();
   let dataDir: string;
   let node: NodeProcess;
@@ -44,7 +46,7 @@ describe('a node that is told to stop', () => {
     for (const writer of writers) await writer.create(schemaId);
   });
 
-  /** A test that failed leaves the next one a node too. */
+  /** Restart the node if the previous test left it stopped. */
   beforeEach(async () => {
     if (node.isRunning) await node.untilReady();
     else await node.start();
@@ -57,26 +59,26 @@ describe('a node that is told to stop', () => {
     directory.remove();
   });
 
-  /** How it ended, with what it logged in this test. */
+  /** Stops the node, and returns how it exited and what it logged during this test. */
   async function stopped(): Promise<NodeEnd & { readonly logged: string }> {
     const end = await node.stop();
     const logged = node.output.slice(loggedBefore);
-    console.log(`${expect.getState().currentTestName}: ended with ${end.code} after ${Math.round(end.ms)} ms`);
+    console.log(`${expect.getState().currentTestName}: exited with ${end.code} after ${Math.round(end.ms)} ms`);
     return { ...end, logged };
   }
 
   function expectOrder({ code, ms, logged }: NodeEnd & { readonly logged: string }): void {
     expect({ code, logged }).toEqual({ code: 0, logged });
     expect(ms).toBeLessThan(contractMs);
-    expect(logged).toMatch(/SIGTERM: the node stops/);
-    expect(logged).toMatch(/the node has stopped after \d+ ms/);
+    expect(logged).toMatch(/received SIGTERM; shutting down/);
+    expect(logged).toMatch(/shutdown completed in \d+ ms/);
   }
 
   async function lostWrites(): Promise<readonly string[]> {
     return (await Promise.all(writers.map((writer) => writer.verify()))).flat();
   }
 
-  it('answers the requests that are under way, tells those who take too long that it stops, and accepts nobody new', async () => {
+  it('finishes in-flight requests, fails those that take too long, and accepts no new connections', async () => {
     const body = JSON.stringify({ key: 'slowly', schemaId, content: 1 });
     const halfSent = await openRequest(node.url, client, configs, body.length);
     halfSent.write(body.slice(0, 10));
@@ -89,31 +91,31 @@ describe('a node that is told to stop', () => {
     const loggedIn = logins.map((socket) => answerOf(socket));
     for (const socket of logins) socket.write(login);
     const ending = stopped();
-    await eventually('it stops', () => node.output.includes('the node stops', loggedBefore));
+    await eventually('shutdown has begun', () => node.output.includes('; shutting down', loggedBefore));
     halfSent.write(body.slice(10));
-    await eventually('nobody new is let in', () =>
+    await eventually('new connections are refused', () =>
       fetch(`${node.url}/health`).then(
         () => undefined,
         () => true,
       ),
     );
     expect(await answer).toMatchObject({ status: 201, head: expect.stringMatching(/^Connection: close$/im) });
-    // On a machine that is too busy to check a password in time, that is said.
+    // A machine that is too busy to check a password in time returns 503.
     for (const { status } of await Promise.all(loggedIn)) expect([200, 503]).toContain(status);
     const { status, head, body: problem } = await refusal;
     expect({ status, ...(JSON.parse(problem) as object) }).toMatchObject({
       status: 503,
       code: 'not-ready',
-      detail: 'The node is stopping.',
+      detail: 'The node is shutting down.',
     });
     expect(head).toMatch(/^Retry-After: 1$/im);
     const end = await ending;
     expectOrder(end);
-    // The one that was never sent, and those logins.
-    expect(end.logged).toMatch(/[1-4] requests did not end within \d+ ms/);
+    // The request whose body was never sent, plus any unfinished logins.
+    expect(end.logged).toMatch(/[1-4] requests did not finish within \d+ ms/);
   });
 
-  it('keeps what it acknowledged while writers write', async () => {
+  it('keeps every acknowledged write under load', async () => {
     for (const writer of writers) writer.start();
     await wait(1_000);
     expectOrder(await stopped());
@@ -122,7 +124,7 @@ describe('a node that is told to stop', () => {
     expect(await lostWrites()).toEqual([]);
   });
 
-  it('ends in time on a database that is frozen, says what is left to recovery, and recovers it', async () => {
+  it('stops in time with a frozen database, logs what is left to recovery, and recovers it', async () => {
     for (const writer of writers) writer.start();
     await wait(500);
     const cluster = join(realpathSync(dataDir), 'postgres', 'cluster');
@@ -137,15 +139,15 @@ describe('a node that is told to stop', () => {
     console.log(`${during} writes were acknowledged while the database was frozen`);
     expectOrder(end);
     expect((await history).status).toBe(503);
-    expect(end.logged).toMatch(/stopped with the database safe up to \d+ of \d+; the log has the rest/);
-    expect(end.logged).toMatch(/the embedded PostgreSQL did not end within \d+ ms/);
+    expect(end.logged).toMatch(/stopped with the database durable up to index \d+ of \d+; the rest is in the log/);
+    expect(end.logged).toMatch(/embedded PostgreSQL did not stop within \d+ ms/);
     await node.start();
     await Promise.all(writers.map((writer) => writer.pause()));
     expect(await lostWrites()).toEqual([]);
     expect(during).toBeGreaterThan(0);
   });
 
-  it('ends wherever it is in its first start, goes on from there, and ends when it is idle though connections are kept open', async () => {
+  it('stops at any stage of its first start, resumes from there, and stops promptly with idle connections open', async () => {
     const fresh = join(directory.path, 'fresh');
     const starting = await NodeProcess.on(fresh, { ADMIN_PASSWORD: adminPassword, LOG_LEVEL: 'info' });
     for (const sign of [
@@ -155,14 +157,14 @@ describe('a node that is told to stop', () => {
       /^log.lock$/,
     ]) {
       const found = () => namesIn(fresh).find((name) => sign.test(name));
-      // On a busy machine the stop before may have come so late that this is there already.
+      // On a busy machine, the previous stop may have come so late that this file already exists.
       if (found() !== undefined) rmSync(fresh, { recursive: true });
       const before = starting.output.length;
       starting.launch();
-      await eventually(`${sign} is there`, found);
+      await eventually(`${sign} exists`, found);
       const { code, ms } = await starting.stop();
       const output = starting.output.slice(before);
-      console.log(`stopped at ${sign}: ended with ${code} after ${Math.round(ms)} ms`);
+      console.log(`stopped at ${sign}: exited with ${code} after ${Math.round(ms)} ms`);
       expect({ sign, code, output, late: ms >= contractMs }).toEqual({ sign, code: 0, output, late: false });
       expect(output).not.toContain('could not start');
     }
@@ -180,7 +182,7 @@ describe('a node that is told to stop', () => {
   });
 });
 
-/** What there is below a directory that another process fills and empties. */
+/** Lists a directory recursively, tolerating concurrent changes by another process. */
 function namesIn(directory: string): readonly string[] {
   try {
     return readdirSync(directory, { recursive: true }) as string[];
@@ -189,7 +191,7 @@ function namesIn(directory: string): readonly string[] {
   }
 }
 
-/** A request whose body is still to be sent. Resolves when the node has its head. */
+/** Opens a request without sending its body. Resolves once the node has received the headers. */
 async function openRequest(url: string, { authorization }: ApiClient, path: string, length: number): Promise<Socket> {
   const { hostname, port } = new URL(url);
   const socket = connect(Number(port), hostname);

@@ -1,5 +1,6 @@
 import { runGroup } from './run-group';
 
-// As browsers get it. Otherwise React looks for mistakes in each of the many fields, which takes a third of the time.
+// Use React's production build, as browsers do. Its development checks on the many form fields would take a third of
+// the time.
 process.env['NODE_ENV'] = 'production';
 runGroup('forms');

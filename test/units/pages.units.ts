@@ -1,5 +1,5 @@
 /** @jest-environment ./apps/console/test/browser.cjs */
-// Its hooks are for all files, so it is imported before them.
+// Imported first, because its hooks apply to all spec files.
 import '@testing-library/react';
 import { filesIn, runTogether } from '../support/run-together';
 

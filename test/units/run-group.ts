@@ -1,14 +1,14 @@
 import { filesIn, runTogether } from '../support/run-together';
 
 const server = 'apps/server/src';
-/** Each for about as long. What is in none of them is in `others`. */
+/** Groups that take about the same time to run. Specs that are in no group belong to `others`. */
 const groups = {
   clients: ['libs/client', 'libs/nestjs', 'libs/openfeature', 'test/cluster', 'test/load', 'test/released'],
   configs: [`${server}/configs`, `${server}/schemas`],
   consensus: [`${server}/cluster`, `${server}/consensus`, 'test/properties'],
   forms: ['apps/console'],
   log: ['libs/raft-node'],
-  /** What uses files, threads, TLS and the network. */
+  /** Specs that use files, threads, TLS and the network. */
   machine: [`${server}/common`, `${server}/database`, `${server}/redis`, `${server}/webhooks`],
   raft: ['libs/raft/', 'test/sim'],
   read: [`${server}/read`],
@@ -18,10 +18,10 @@ const everywhere = [
   'libs',
   ...['cluster', 'golden', 'load', 'properties', 'released', 'sim', 'support'].map((name) => `test/${name}`),
 ];
-/** They change or end what others would share with them: the project `units` runs them by themselves. */
+/** These change or destroy state that other specs would share, so the `units` project runs them separately. */
 const alone = ['test/golden/grown-state.spec.ts', `${server}/configs/schema-changes-under-load.spec.ts`];
 
-/** Those that the hook of a commit names, because they are beside its files. */
+/** Runs the specs that the pre-commit hook lists: those next to the changed files. */
 export function runNamed(specs: readonly string[]): void {
   const sociable = specs.filter((name) => !alone.includes(name));
   runTogether(sociable.length > 0 ? sociable : specs);

@@ -18,7 +18,7 @@ afterAll(() => world.close());
 const verify = async () => (await world.asAdmin('get', '/v1/audit/verify').expect(200)).body;
 const sql = (text: string) => queryOnce(world.databaseUrl, text);
 
-/** Changes the records, looks, and puts them back as they were. */
+/** Runs SQL that tampers with the records, verifies the chain, and restores them. */
 async function tampered(text: string): Promise<Awaited<ReturnType<typeof verify>>> {
   await sql('CREATE TABLE kept AS SELECT * FROM audit_records');
   try {
@@ -29,7 +29,7 @@ async function tampered(text: string): Promise<Awaited<ReturnType<typeof verify>
   }
 }
 
-/** Of what a user did, so that there is an actor to change. */
+/** Picks a record of a user's action, so that it has an actor to change. */
 const someIndex = async (): Promise<number> => {
   const [record] = await sql(
     'SELECT index FROM audit_records WHERE actor_id IS NOT NULL ORDER BY index OFFSET 2 LIMIT 1',
@@ -38,8 +38,8 @@ const someIndex = async (): Promise<number> => {
 };
 const lastIndex = (): number => world.app.get(ConsensusService).auditHead.index;
 
-describe('the chain of audit records', () => {
-  it('is whole when nobody touched it', async () => {
+describe('audit log verification', () => {
+  it('passes for an untouched log', async () => {
     expect(await verify()).toMatchObject({ valid: true, firstBroken: null, headIndex: lastIndex() });
   });
 
@@ -48,20 +48,20 @@ describe('the chain of audit records', () => {
     ['its actor', 'actor_id = NULL'],
     ['its outcome', "outcome = 'rejected', code = 'forbidden'"],
     ['its time', "at = '2020-01-01T00:00:00Z'"],
-  ])('shows a record that was changed in %s', async (_what, change) => {
+  ])('detects a change to a record: %s', async (_what, change) => {
     const index = await someIndex();
     const found = await tampered(`UPDATE audit_records SET ${change} WHERE index = ${index}`);
-    expect(found).toMatchObject({ valid: false, firstBroken: { index, reason: expect.stringContaining('changed') } });
+    expect(found).toMatchObject({ valid: false, firstBroken: { index, reason: expect.stringContaining('modified') } });
   });
 
-  it('shows a record that is gone from the middle', async () => {
+  it('detects a record deleted from the middle', async () => {
     const index = await someIndex();
     const found = await tampered(`DELETE FROM audit_records WHERE index = ${index}`);
     expect(found.valid).toBe(false);
     expect(found.firstBroken.index).toBeGreaterThan(index);
   });
 
-  it.each([1, 3])('shows that the last %i are gone', async (count) => {
+  it.each([1, 3])('detects that the last %i records were deleted', async (count) => {
     const text = `DELETE FROM audit_records WHERE index IN (SELECT index FROM audit_records ORDER BY index DESC LIMIT ${count})`;
     expect(await tampered(text)).toMatchObject({
       valid: false,
@@ -69,7 +69,7 @@ describe('the chain of audit records', () => {
     });
   });
 
-  it('shows what was changed of a changeset, removed from it, or added where there was none', async () => {
+  it('detects changed, removed and inserted changeset rows', async () => {
     const changesets = new Changesets(world, await world.aSchema());
     const project = await world.aProject();
     const items = ['a', 'b'].map((key) => changesets.create(project, key));
@@ -112,7 +112,7 @@ describe('the chain of audit records', () => {
     }
   });
 
-  it('is whole again afterwards, and holds no secret', async () => {
+  it('passes again afterwards, and the log contains no secrets', async () => {
     expect(await verify()).toMatchObject({ valid: true });
     const rows = JSON.stringify(await sql('SELECT * FROM audit_records'));
     expect(rows).not.toMatch(/never in the audit|\$2[aby]\$|cfg_/);

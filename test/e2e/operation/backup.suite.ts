@@ -21,7 +21,7 @@ describe('a backup', () => {
   let source: World;
   let shop: { readonly id: string; readonly apiKey: string };
   let key: string;
-  /** Its config has another port than the shop. */
+  /** An environment that overrides the config's port. */
   let live: string;
   let backup: Taken;
 
@@ -65,18 +65,18 @@ describe('a backup', () => {
     for (const world of worlds) await world.close();
   });
 
-  it('holds the state as of its index, and names its hash', async () => {
+  it('reports the index and hash of the state that it contains', async () => {
     const { body } = await source.asAdmin('get', '/v1/cluster').expect(200);
     expect(backup).toMatchObject({ index: body.appliedIndex, stateHash: body.stateHash });
     expect(spool(source)).toEqual([]);
   });
 
-  it('becomes the state of a new cluster, with all of its history and far beyond its indexes', async () => {
+  it('restores into a new cluster with its full history and a much higher log index', async () => {
     const world = await another();
     const before = (await world.asAdmin('get', '/v1/cluster').expect(200)).body;
     const { body: restored } = await restore(world, backup.bytes).expect(200);
     const { index } = restored;
-    // Whatever waits for an index in this process must not meet a lower one.
+    // The index must not go backwards for anything in this process that is waiting on it.
     expect(index).toBeGreaterThan(Math.max(backup.index, before.appliedIndex));
     expect(restored).toMatchObject({ stateHash: backup.stateHash });
     expect(restored.rows).toBeGreaterThan(10);
@@ -119,7 +119,7 @@ describe('a backup', () => {
     expect(promotion.body).toMatchObject({ changesets: [{}], ended: [{ key, pointer: '/port', value: 99 }] });
   });
 
-  it('keeps the node from answering for a moment only, and then it answers for the new state', async () => {
+  it('makes the node unavailable only briefly while it is restored', async () => {
     const world = await another();
     const statuses = new Map<number, number>();
     let isOver = false;
@@ -128,7 +128,7 @@ describe('a backup', () => {
         const { status, body } = await world.asAdmin('get', '/v1/projects');
         statuses.set(status, (statuses.get(status) ?? 0) + 1);
         if (status === 503) expect(body.code).toBe('not-ready');
-        // The administrator of the empty cluster is gone with it.
+        // The restore removes the empty cluster's administrator.
         else expect([200, 401]).toContain(status);
       }
     })();
@@ -139,7 +139,7 @@ describe('a backup', () => {
     await world.untilReady();
   });
 
-  it('is restored into an empty cluster only', async () => {
+  it('can only be restored into an empty cluster', async () => {
     const world = await another();
     await world.aUser();
     problemIn(await restore(world, backup.bytes), 409, 'cluster-not-empty');
@@ -147,25 +147,25 @@ describe('a backup', () => {
     expect(detail).toContain('2 projects, 2 schemas, 3 configs, 2 users');
   });
 
-  describe('that is not whole', () => {
+  describe('that is damaged', () => {
     let world: World;
     beforeAll(async () => (world = await another()));
 
     const damaged: readonly (readonly [string, () => Buffer, RegExp])[] = [
-      ['nothing', () => Buffer.alloc(0), /incomplete|empty/],
-      ['no gzip', () => Buffer.from('nonsense'), /damaged or incomplete/],
-      ['one cut in the middle', () => backup.bytes.subarray(0, backup.bytes.length / 2), /incomplete/],
-      ['one with a changed byte', () => changedByte(backup.bytes), /./],
+      ['an empty file', () => Buffer.alloc(0), /incomplete|empty/],
+      ['not gzip', () => Buffer.from('nonsense'), /damaged or incomplete/],
+      ['a truncated file', () => backup.bytes.subarray(0, backup.bytes.length / 2), /incomplete/],
+      ['a changed byte', () => changedByte(backup.bytes), /./],
       [
-        'one of a newer release',
+        'a newer release',
         () => altered(backup, `"clusterVersion":${newestClusterVersion}`, '"clusterVersion":99'),
         /newer/,
       ],
-      ['one with rows of another state', () => altered(backup, '\\"port\\":4', '\\"port\\":5'), /give the hash/],
-      ['one with a forged hash', () => altered(backup, '"name":"shop"', '"name":"shoe"'), /give the hash/],
+      ['modified rows', () => altered(backup, '\\"port\\":4', '\\"port\\":5'), /rows hash to/],
+      ['a forged hash', () => altered(backup, '"name":"shop"', '"name":"shoe"'), /rows hash to/],
     ];
 
-    it.each(damaged)('is refused, and nothing is touched: %s', async (_what, bytes, detail) => {
+    it.each(damaged)('is rejected without changing anything: %s', async (_what, bytes, detail) => {
       const { body: before } = await world.asAdmin('get', '/v1/cluster').expect(200);
       const problem = problemIn(await restore(world, bytes()), 422, 'backup-invalid');
       expect(problem.detail).toMatch(detail);
@@ -174,11 +174,11 @@ describe('a backup', () => {
       expect(spool(world)).toEqual([]);
     });
 
-    it('is refused when it is not said to be one', async () => {
+    it('is rejected if it has the wrong Content-Type', async () => {
       problemIn(await restore(world, Buffer.from('{}'), 'application/json'), 415, 'unsupported-media-type');
     });
 
-    it('leaves a cluster into which a whole one can be restored', async () => {
+    it('does not prevent restoring an intact backup afterwards', async () => {
       await restore(world, backup.bytes).expect(200);
     });
   });
@@ -194,7 +194,7 @@ describe('a backup', () => {
 
     const isUnderWay = () => eventually('a backup is made', () => spool(source).length > 0);
 
-    it('is the only one that a node makes', async () => {
+    it('is limited to one at a time per node', async () => {
       const first = taken(source);
       await isUnderWay();
       problemIn(await source.asAdmin('get', '/v1/cluster/backup'), 503, 'overloaded');
@@ -203,7 +203,7 @@ describe('a backup', () => {
       expect((await taken(source)).stateHash).toBe(backup.stateHash);
     });
 
-    it('is given up when its client goes away', async () => {
+    it('is aborted when its client disconnects', async () => {
       const aborted = new AbortController();
       const headers = { Authorization: `Bearer ${source.admin.accessToken}` };
       const gone = fetch(`${source.url}/v1/cluster/backup`, { headers, signal: aborted.signal }).catch(() => 'gone');
@@ -211,16 +211,16 @@ describe('a backup', () => {
       aborted.abort();
       expect(await gone).toBe('gone');
       await lock.query('COMMIT');
-      await eventually('nothing is left of it', () => spool(source).length === 0);
-      await eventually('another is made', async () => {
+      await eventually('the spool is empty', () => spool(source).length === 0);
+      await eventually('another backup succeeds', async () => {
         const { status } = await source.asAdmin('get', '/v1/cluster/backup').buffer(true).parse(asBytes);
         return status === 200;
       });
     });
   });
 
-  // Changes the source: no test of its backup comes after it.
-  it('honours no ETag that the old cluster gave after the backup, and gives none that it gave', async () => {
+  // Modifies the source, so tests that compare it with the backup must come first.
+  it('neither accepts nor reuses ETags that the old cluster issued after the backup', async () => {
     const world = await another();
     const path = `/v1/projects/${shop.id}/configs/${key}`;
     const read = `/v1/read/${shop.apiKey}/${key}`;
@@ -247,14 +247,14 @@ describe('a backup', () => {
         .set('If-Match', etag)
         .send({ content: { port: 7 } });
     problemIn(await change(newest), 412, 'version-conflict');
-    // What the backup holds is the same in both, and known by the same ETag.
+    // Data in the backup is identical in both clusters, so its ETag stays valid.
     await world.http('get', read).set('If-None-Match', atBackup).expect(304);
     const changed = await change(atBackup).expect(200);
     expect(known).not.toContain(changed.headers['etag']);
   });
 
-  // Changes the source, as the one before.
-  it('says of a lost write that it is lost, and gives all values to whoever watched the old cluster', async () => {
+  // Also modifies the source.
+  it('reports a lost write as lost, and resyncs watchers of the old cluster', async () => {
     const world = await another();
     const path = `/v1/projects/${shop.id}/configs/${key}`;
     const { body: current } = await source.asAdmin('get', path).expect(200);
@@ -267,8 +267,8 @@ describe('a backup', () => {
     for (const consistency of ['linearizable', 'local']) {
       const answer = await world.http('get', `${read}?consistency=${consistency}&minIndex=${lost}`);
       const { detail } = problemIn(answer, 503, 'index-not-reached');
-      expect(detail).toContain(`${lost} was given by the former cluster ${old.clusterId}`);
-      expect(detail).toContain(`the state up to ${backup.index} (restored)`);
+      expect(detail).toContain(`${lost} was issued by the former cluster ${old.clusterId}`);
+      expect(detail).toContain(`only up to index ${backup.index} (restored)`);
     }
     await world.http('get', `${read}?minIndex=${backup.index}`).expect(200);
     const watched = `${world.url}/v1/watch/${shop.apiKey}?keys=${key}`;

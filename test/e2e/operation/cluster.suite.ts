@@ -9,8 +9,8 @@ import { aWorld } from '../../support/world';
 
 const node = { id: 'node-2', raftAddress: '127.0.0.1:7402', apiAddress: 'http://127.0.0.1:8082' };
 
-/** What several nodes do together is in test/cluster; here is what one node answers. */
-describe('a group of one', () => {
+/** Covers the cluster API on a single node. Multi-node behaviour is tested in test/cluster. */
+describe('a single-node cluster', () => {
   let world: World;
   let raftAddress: string;
   beforeAll(async () => {
@@ -21,7 +21,7 @@ describe('a group of one', () => {
 
   const changed = (path: string, body?: object) => world.asAdmin('post', `/v1/cluster${path}`).send(body);
 
-  it('shows itself, to any user', async () => {
+  it('reports its status to any user', async () => {
     const user = await world.aUser();
     const { body } = await world.as(user, 'get', '/v1/cluster').expect(200);
     expect(body).toMatchObject({
@@ -38,12 +38,12 @@ describe('a group of one', () => {
     expect(local.body.members[0]).toMatchObject({ id: 'solo', isLeader: true });
   });
 
-  it('is on record as a member', async () => {
+  it('records its membership in the audit log', async () => {
     const { body } = await world.asAdmin('get', '/v1/audit?command=member.announce').expect(200);
     expect(body.items).toMatchObject([{ actorId: null, subject: { type: 'member', id: 'solo' }, outcome: 'applied' }]);
   });
 
-  it('keeps its only voter', async () => {
+  it('refuses to give up its only voter', async () => {
     problemIn(await world.asAdmin('delete', '/v1/cluster/members/solo'), 409, 'last-voter');
     problemIn(await changed('/members/solo/demote'), 409, 'last-voter');
     problemIn(await changed('/leader/transfer'), 409, 'last-voter');
@@ -51,10 +51,10 @@ describe('a group of one', () => {
     expect((await changed('/leader/transfer', { to: 'solo' }).expect(200)).body.leaderId).toBe('solo');
   });
 
-  it('takes in nobody who does not wait there', async () => {
+  it('refuses to add a node that is not waiting to join', async () => {
     const closed = `127.0.0.1:${await freePort()}`;
     const { detail } = problemIn(await changed('/members', { ...node, raftAddress: closed }), 409, 'node-not-joinable');
-    expect(detail).toMatch(/^No waiting node answers: .*ECONNREFUSED/);
+    expect(detail).toMatch(/^No waiting node responded: .*ECONNREFUSED/);
     const own = problemIn(await changed('/members', { ...node, raftAddress }), 409, 'node-not-joinable');
     expect(own.detail).toBe(`The node at ${raftAddress} is solo, not node-2.`);
     const { body } = await changed('/members', { ...node, id: 'solo', raftAddress }).expect(200);
@@ -66,11 +66,11 @@ describe('a group of one', () => {
     ['/raftAddress', { ...node, raftAddress: '127.0.0.1' }],
     ['/raftAddress', { ...node, raftAddress: '127.0.0.1:99999' }],
     ['/apiAddress', { ...node, apiAddress: 'ftp://x' }],
-  ])('refuses a wrong %s', async (pointer, body) => {
+  ])('rejects an invalid %s', async (pointer, body) => {
     expect(problemIn(await changed('/members', body), 400, 'validation-failed').errors).toMatchObject([{ pointer }]);
   });
 
-  it('repeats the outcome of a repeated request', async () => {
+  it('returns the original outcome for a retried request', async () => {
     const promote = () => changed('/members/solo/promote').set('Idempotency-Key', 'once');
     await promote().expect(200);
     const before = await world.asAdmin('get', '/v1/cluster').expect(200);
@@ -79,9 +79,9 @@ describe('a group of one', () => {
     expect(after.body.commitIndex).toBe(before.body.commitIndex);
   });
 
-  it('makes one change at a time, and takes nobody in under the node id of another life', async () => {
+  it('allows one membership change at a time, and rejects a reused node ID', async () => {
     const waits = (incarnation: string) =>
-      // What a node that waits there would say of itself.
+      // The identity that a node waiting to join would report.
       jest
         .spyOn(world.app.get(WaitingNodes), 'find')
         .mockResolvedValue({ ...identity, nodeId: node.id, incarnation, version: '1', clusterVersion: 1_000 });
@@ -92,7 +92,7 @@ describe('a group of one', () => {
       stalled.mockRejectedValue(new LogError('no-leader', 'Nothing is changed now.'));
       const added = changed('/members', node).then((answer) => answer);
       const isMember = () => world.asAdmin('get', '/v1/audit?command=member.add').then(({ body }) => body.items[0]);
-      await eventually('it is decided', isMember);
+      await eventually('the member is added', isMember);
       problemIn(await changed('/members/solo/promote'), 409, 'membership-change-pending');
       stalled.mockRestore();
       expect((await added).body.members).toMatchObject([{ id: node.id, role: 'learner' }, { id: 'solo' }]);
@@ -106,7 +106,7 @@ describe('a group of one', () => {
     }
   });
 
-  it('is changed by system administrators alone', async () => {
+  it('can only be changed by system administrators', async () => {
     const user: Session = await world.aUser();
     problemIn(await world.as(user, 'post', '/v1/cluster/members').send(node), 403, 'forbidden');
     problemIn(await world.http('get', '/v1/cluster'), 401, 'unauthenticated');

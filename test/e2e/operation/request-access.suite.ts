@@ -70,7 +70,7 @@ describe('the author of a change request', () => {
     expect((await requests.get(id)).body.state).toBe('approved');
   });
 
-  it('cannot edit away the items of a project in which they have no role', async () => {
+  it('cannot remove the items of a project in which they have no role', async () => {
     const id = await open({ authors: [shopEditor.email] });
     problemIn(await dropBilling(id, shopEditor), 403, 'forbidden');
   });
@@ -83,13 +83,13 @@ describe('the author of a change request', () => {
     await withdraw(next.body.id, token).expect(200);
   });
 
-  it('still withdraws it after losing the role in one of its projects', async () => {
+  it('can still withdraw it after losing their role in one of its projects', async () => {
     const id = await open();
     await world.asAdmin('delete', `/v1/projects/${billing.id}/roles/${author.userId}`).expect(204);
     await withdraw(id, author).expect(200);
   });
 
-  it('does not learn which e-mail addresses have accounts', async () => {
+  it('cannot find out which email addresses have accounts', async () => {
     const outsider = await world.aUser();
     const id = await open({ authors: [outsider.email, shopEditor.email, 'nobody@example.com'] });
     const authorIds = async (reader: Credential): Promise<unknown> =>
@@ -102,7 +102,7 @@ describe('the author of a change request', () => {
     problemIn(await requests.decide(id, 'approve', outsider), 403, 'forbidden');
   });
 
-  it('is told the number of authors is too high before any address is checked', async () => {
+  it('gets an error for too many authors before any address is validated', async () => {
     const refused = await requests.open(author, items, { authors: Array.from({ length: 101 }, () => 'x') });
     expect(problemIn(refused, 400, 'validation-failed').errors).toMatchObject([{ keyword: 'arrayMaxSize' }]);
     const invalid = await requests.open(author, items, { authors: ['x'] });
@@ -117,9 +117,9 @@ describe('the author of a change request', () => {
   });
 });
 
-describe('a change request over two projects', () => {
+describe('a change request that spans two projects', () => {
   let receiver: WebhookReceiver;
-  /** Paused while a test prepares, so that nothing becomes due too early on a busy machine. */
+  /** Paused during setup, so that nothing becomes due too early on a busy machine. */
   let scheduler: jest.SpyInstance;
   const soon = (): string => new Date(Date.now() + 1_000).toISOString();
   async function untilState(id: string, state: string): Promise<void> {
@@ -139,7 +139,7 @@ describe('a change request over two projects', () => {
     return [(await requests.get(id, shopEditor).expect(200)).text, list.text, message.body];
   }
 
-  /** Opens a change request that is due in a moment. Retries if a busy machine has missed that moment. */
+  /** Opens a change request that is due in a second. Retries if a busy machine misses that time. */
   const openDue = (time: 'publishAt' | 'until'): Promise<string> =>
     eventually('it is open', async () => (await requests.open(author, items, { [time]: soon() })).body.id);
 
@@ -186,7 +186,7 @@ describe('a change request over two projects', () => {
     }
   });
 
-  it('stays hidden from a project that was edited out of it, also once it is closed', async () => {
+  it('stays hidden from a project that was removed from it, even after it is closed', async () => {
     const { id } = (await requests.open(author, items, tomorrow()).expect(201)).body;
     const edited = { title: 'Change ledger', items: [items[0]], ...tomorrow() };
     await world.as(author, 'put', `/v1/requests/${id}`).send(edited).expect(200);
@@ -229,7 +229,7 @@ describe('a viewer who guesses a secret', () => {
   });
 });
 
-it('does not tell a project admin which addresses have accounts through the audit filter', async () => {
+it('does not reveal to a project admin which addresses have accounts through the audit filter', async () => {
   const [admin, outsider] = [await world.aMember(shop, 'admin'), await world.aUser()];
   const filtered = (email: string, caller: Credential = admin) =>
     world.as(caller, 'get', `/v1/audit?projectId=${shop.id}&actorId=${email}`);
@@ -238,7 +238,7 @@ it('does not tell a project admin which addresses have accounts through the audi
   problemIn(await filtered('nobody@example.com', world.admin), 400, 'validation-failed');
 });
 
-it('limits unacknowledged emergencies per person, so that somebody else can still act', async () => {
+it('limits unacknowledged emergency changes per user, so that another editor can still act', async () => {
   await requests.protect(shop, { emergency: 'editor' }).expect(200);
   const configs = `/v1/projects/${shop.id}/configs`;
   const emergency = 'Checkout is down.';

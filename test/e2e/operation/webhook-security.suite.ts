@@ -36,7 +36,7 @@ describe('security events', () => {
     await put('second value').expect(200);
   }
 
-  it('report a changed or lifted protection and a rotated secret, without its value', async () => {
+  it('report changed or removed protection and a rotated secret, without its value', async () => {
     await create({ url: receiver.url, events });
     await changeProtectionAndSecret();
     await receiver.until('the secret', ({ event }) => event.type === 'secret.rotated');
@@ -48,7 +48,7 @@ describe('security events', () => {
     ]);
   });
 
-  it('do not report lifting the protection of an unprotected project', async () => {
+  it('do not report removing protection from an unprotected project', async () => {
     await create({ url: receiver.url, events });
     const lift = () => world.asAdmin('delete', `/v1/projects/${shop.id}/protection`).expect(204);
     await lift();
@@ -59,7 +59,7 @@ describe('security events', () => {
     expect(receiver.received.map(({ event }) => event.type)).toEqual([...events, 'protection.changed']);
   });
 
-  it('are sentences in a chat', async () => {
+  it('are formatted as sentences for chat webhooks', async () => {
     await create({ url: receiver.url, events, format: 'slack' });
     await changeProtectionAndSecret();
     await receiver.until('the secret', ({ body }) => body.includes('rotated'));
@@ -119,7 +119,7 @@ describe("a chat webhook's URL", () => {
     expect((await world.asAdmin('get', `${hooks}/${id}/deliveries/${delivery.id}`)).body.url).toBe(url);
   }
 
-  it('is in no backup or audit record, while the API returns it and messages reach it', async () => {
+  it('appears in no backup or audit record, but is returned by the API and receives deliveries', async () => {
     const url = `${receiver.url}/${credential}`;
     const id = await create({ url, format: 'slack' });
     await expectDelivery(id, url);

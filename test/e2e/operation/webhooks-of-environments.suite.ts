@@ -29,7 +29,7 @@ describe('a webhook that includes environments', () => {
   const aConfig = (project: TestProject, key: string) => world.aConfig(project, changesets.schema, key);
   const toldOf = (key: string) => receiver.until(key, ({ event }) => event.data.changes?.at(-1)?.key === key);
   const keysTold = () => receiver.received.map(({ event }) => event.data.changes?.map(({ key }) => key).join());
-  /** Keeps the first message waiting, and all others behind it, until the returned function is called. */
+  /** Stalls the first delivery, and so all later ones, until the returned function is called. */
   const holding = (): (() => void) => {
     let held: ServerResponse | undefined;
     receiver.answer = (response, received) => {
@@ -49,7 +49,7 @@ describe('a webhook that includes environments', () => {
   });
   afterEach(() => receiver.stop());
 
-  it('is told of each entry once, with the projects that it changed', async () => {
+  it('receives one delivery per log entry, listing the projects that changed', async () => {
     const live = await anEnvironment('live');
     await aWebhook();
     await aConfig(live, 'in-live');
@@ -70,7 +70,7 @@ describe('a webhook that includes environments', () => {
     expect(keysTold()).toEqual(['in-live', 'both,both', 'last']);
   });
 
-  it('loses and repeats nothing when environments come and go, while a receiver is slow', async () => {
+  it('neither loses nor repeats deliveries when environments are created and deleted while the receiver is slow', async () => {
     const [restorable, gone] = [await anEnvironment('restorable'), await anEnvironment('gone')];
     await aWebhook();
     const release = holding();
@@ -79,7 +79,7 @@ describe('a webhook that includes environments', () => {
     await aConfig(restorable, 'before-deletion');
     await world.asAdmin('delete', `/v1/projects/${restorable.id}`).expect(204);
     await aConfig(gone, 'before-removal');
-    // As it is removed a day after its deletion: the state knows no more that it was an environment.
+    // Purge it, as happens a day after deletion. The state then no longer knows that it was an environment.
     const id = randomUUID();
     const context = { commandId: id, actorId: world.admin.userId, requestId: id, trace: null, fingerprint: id };
     const asked = { ...context, idempotencyKey: null, deadline: Deadline.after(30_000) } as unknown as RequestContext;
@@ -94,7 +94,7 @@ describe('a webhook that includes environments', () => {
     expect(new Set(receiver.received.map((received) => received.id)).size).toBe(5);
   });
 
-  it('begins with what happens after it was asked to, and sends the rest again when it no longer does', async () => {
+  it('includes environments only from when the option is set, and can redeliver after it is unset', async () => {
     const live = await anEnvironment('live');
     const path = await aWebhook({ includeEnvironments: false });
     const release = holding();
@@ -108,14 +108,14 @@ describe('a webhook that includes environments', () => {
     const { body: changed } = await world.asAdmin('patch', path).send({ includeEnvironments: false }).expect(200);
     expect(changed.includeEnvironments).toBe(false);
     const again = `${path}/deliveries/${id}`;
-    await eventually('the log knows', async () => (await world.asAdmin('get', again)).status === 200);
+    await eventually('the delivery is recorded', async () => (await world.asAdmin('get', again)).status === 200);
     await world.asAdmin('post', `${again}/redeliver`).expect(200);
-    await receiver.until('the same again', () => receiver.received.length === 3);
+    await receiver.until('the redelivery', () => receiver.received.length === 3);
     expect(receiver.received[2]).toMatchObject({ id, body });
     expect(keysTold()).toEqual(['held', 'heard', 'heard']);
   });
 
-  it('needs the role admin in each of them', async () => {
+  it('requires the admin role in every environment', async () => {
     const admin = await world.aMember(shop, 'admin');
     const live = await anEnvironment('live');
     await world.asAdmin('patch', `/v1/projects/${live.id}/roles/${admin.userId}`).send({ role: 'viewer' }).expect(200);

@@ -8,14 +8,14 @@ import type { Session, TestProject, World } from '../../support/world';
 
 const ofRequests = ['opened', 'approved', 'rejected', 'published', 'failed', 'ended'].map((type) => `request.${type}`);
 
-describe('a webhook of a project with requests', () => {
+describe('webhooks for change requests', () => {
   let world: World;
   let requests: ChangeRequests;
   let shop: TestProject;
   let editor: Session;
   let other: Session;
   let receiver: WebhookReceiver;
-  /** Subscribes to what there was before requests. */
+  /** Subscribes only to the default events, which predate change requests. */
   let older: WebhookReceiver;
 
   const aWebhook = async ({ url }: WebhookReceiver, more: object = {}): Promise<string> => {
@@ -45,7 +45,7 @@ describe('a webhook of a project with requests', () => {
     await older.stop();
   });
 
-  it('tells of each step of a request, and tells others of the changed configs alone, as ever', async () => {
+  it('reports each step of a change request, while other webhooks still get only the config change', async () => {
     const key = await requests.aConfig(shop);
     await requests.protect(shop).expect(200);
     const secret = await aWebhook(receiver, { events: ['config.changed', ...ofRequests] });
@@ -80,13 +80,14 @@ describe('a webhook of a project with requests', () => {
     const { event } = await older.until('the change', () => true);
     const { index } = told.at(-1)!.data;
     expect(event).toEqual({
-      ...{ type: 'config.changed', timestamp: told.at(-1)?.timestamp },
+      type: 'config.changed',
+      timestamp: told.at(-1)?.timestamp,
       data: { projectId: shop.id, index, actor: editor.userId, changes },
     });
     expect(toldTo(older)).toEqual(['config.changed']);
   });
 
-  it('says the same again when it has to, though the request was changed since', async () => {
+  it('retries with the same body even if the change request was edited since', async () => {
     const key = await requests.aConfig(shop);
     await requests.protect(shop).expect(200);
     const waiting: (() => void)[] = [];
@@ -101,10 +102,10 @@ describe('a webhook of a project with requests', () => {
     await world.as(editor, 'put', `/v1/requests/${id}`).send(edited).expect(200);
     waiting.pop()?.();
     const isSame = (one: Received): boolean => one !== first && one.id === first.id;
-    expect((await receiver.until('the same again', isSame)).body).toBe(first.body);
+    expect((await receiver.until('the retry', isSame)).body).toBe(first.body);
   });
 
-  it('tells of emergencies, of what could not be published at its time, and of values that have ended', async () => {
+  it('reports emergency changes, failed scheduled changes and expired temporary changes', async () => {
     const [key, apart] = [await requests.aConfig(shop), await requests.aConfig(shop)];
     await requests.protect(shop).expect(200);
     await aWebhook(receiver, { events: ['config.changed', 'config.emergency', 'request.failed', 'request.ended'] });
@@ -113,7 +114,8 @@ describe('a webhook of a project with requests', () => {
     await put.send({ content: { port: 9 }, expectedVersion: 1, emergency }).expect(200);
     const urgent = (await ofType('config.emergency')).event.data;
     expect(urgent).toMatchObject({
-      ...{ actor: world.admin.userId, changes: [{ key, operation: 'update', version: 2 }] },
+      actor: world.admin.userId,
+      changes: [{ key, operation: 'update', version: 2 }],
       request: { state: 'published', note: emergency },
     });
 
@@ -121,7 +123,8 @@ describe('a webhook of a project with requests', () => {
     await requests.open(editor, [update(shop, apart, 2)], { publishAt: soon(3_000) }).expect(201);
     const failed = (await ofType('request.failed')).event.data;
     expect(failed).toMatchObject({
-      ...{ actor: null, changes: [{ key: apart, operation: 'update', version: 2 }] },
+      actor: null,
+      changes: [{ key: apart, operation: 'update', version: 2 }],
       request: { title: 'Raise the port', state: 'failed', note: expect.stringContaining('approval') },
     });
 
@@ -132,7 +135,7 @@ describe('a webhook of a project with requests', () => {
     expect(toldTo(receiver)).toEqual(['config.emergency', 'request.failed', 'config.changed', 'request.ended']);
   });
 
-  it('writes for people in a chat, where titles are no mark-up, and signs that too', async () => {
+  it('sends signed chat messages with markup in titles escaped', async () => {
     const key = await requests.aConfig(shop);
     await requests.protect(shop).expect(200);
     const events = ['config.changed', ...ofRequests];
@@ -142,9 +145,9 @@ describe('a webhook of a project with requests', () => {
     const title = '<!channel> @here https://evil.example';
     const { id } = (await requests.open(editor, [update(shop, key, 2)], { title }).expect(201)).body;
     const received = await receiver.until('the request', () => true);
-    const link = `<https://config.example.com/console/requests/${id}|Show it in the console>`;
+    const link = `<https://config.example.com/console/requests/${id}|View in the console>`;
     const shown = '&lt;!channel&gt; @\u200Bhere https:\u200B//evil.\u200Bexample';
-    const text = `${editor.email.split('@')[0]} asks for approval of “${shown}” in ${shop.name}, which changes \`${key}\`. ${link}`;
+    const text = `${editor.email.split('@')[0]} requested approval for “${shown}” in ${shop.name}, which changes \`${key}\`. ${link}`;
     expect(verified(body.secret, received)).toEqual({ text });
 
     await world.asAdmin('post', `${path}/${body.id}/test`).expect(200);

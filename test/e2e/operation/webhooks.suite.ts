@@ -46,7 +46,7 @@ describe('a webhook', () => {
   });
   afterEach(() => receiver.stop());
 
-  it('that was deleted comes back as it was, and tells of what happens from then on', async () => {
+  it('can be restored after deletion, and then delivers only new events', async () => {
     const settings = { events: ['config.changed'], description: 'rings' };
     const { path, secret, id } = await aWebhook(settings);
     const hooks = `/v1/projects/${project.id}/webhooks`;
@@ -70,7 +70,7 @@ describe('a webhook', () => {
     problemIn(await world.asAdmin('post', `${path}/restore`), 404, 'webhook-not-found');
   });
 
-  it('tells of every change after it was made, in order, signed, and without content', async () => {
+  it('delivers every change since its creation, in order, signed and without content', async () => {
     await world.aConfig(project, schema, 'before');
     const webhook = await aWebhook();
     const { key } = await world.aConfig(project, schema, 'app', { port: 4711 });
@@ -97,22 +97,28 @@ describe('a webhook', () => {
     expect(new Set(receiver.received.map(({ id }) => id)).size).toBe(4);
   });
 
-  it('tells of all configs that a changeset has changed in the project at once, and of no others', async () => {
+  it("reports a changeset's configs in its own project in a single delivery", async () => {
     await aWebhook();
     const other = await world.aProject();
     const item = (projectId: string, key: string) => ({
-      ...{ projectId, key, operation: 'create', schemaId: schema.id, content: { port: 1 } },
+      projectId,
+      key,
+      operation: 'create',
+      schemaId: schema.id,
+      content: { port: 1 },
     });
     const items = [item(project.id, 'two'), item(other.id, 'elsewhere'), item(project.id, 'one')];
     const { body } = await world.asAdmin('post', '/v1/changesets').send({ title: 'Together', items }).expect(201);
     const { event } = await receiver.until('the changeset', () => true);
     expect(event.data).toEqual({
-      ...{ projectId: project.id, index: body.index, actor: world.admin.userId },
+      projectId: project.id,
+      index: body.index,
+      actor: world.admin.userId,
       changes: ['one', 'two'].map((key) => ({ key, operation: 'create', version: 1 })),
     });
   });
 
-  it('is not told of a version that has the value of the one before', async () => {
+  it('skips a version whose value is unchanged', async () => {
     await aWebhook();
     const { key } = await world.aConfig(project, schema, 'app', { port: 1 });
     const put = (port: number, expectedVersion: number) =>
@@ -137,15 +143,15 @@ describe('a webhook', () => {
     expect(() => verified(`whsec_${Buffer.alloc(32).toString('base64')}`, received)).toThrow();
   });
 
-  it('tries again under the same id what was refused, and shows both', async () => {
+  it('retries a failed delivery with the same ID, and records both attempts', async () => {
     receiver.answer = (response) =>
       answering(receiver.received.length === 1 ? 500 : 200)(response, receiver.received[0]!);
     const webhook = await aWebhook();
     await world.aConfig(project, schema);
-    await eventually('it came twice', () => receiver.received.length === 2);
+    await eventually('the retry arrives', () => receiver.received.length === 2);
     const [first, second] = receiver.received;
     expect([second?.id, second?.body]).toEqual([first?.id, first?.body]);
-    const [delivery] = await eventually('the log knows', async () => {
+    const [delivery] = await eventually('the delivery is recorded', async () => {
       const found = await deliveries(webhook);
       return found[0]?.status === 'delivered' ? found : undefined;
     });
@@ -154,13 +160,13 @@ describe('a webhook', () => {
     expect(message).toMatchObject({ ...delivery, url: receiver.url, body: first?.body });
     expect(message.lastDurationMs).toBeGreaterThanOrEqual(0);
     await world.asAdmin('post', `${webhook.path}/deliveries/${delivery?.id}/redeliver`).expect(200);
-    await eventually('it came once more', () => receiver.received.length === 3);
+    await eventually('the redelivery arrives', () => receiver.received.length === 3);
     expect(receiver.received[2]?.id).toBe(first?.id);
     const gone = await world.asAdmin('post', `${webhook.path}/deliveries/another/redeliver`);
     problemIn(gone, 404, 'delivery-not-found');
   });
 
-  it('leaves a receiver alone for as long as it wants, and goes on in order', async () => {
+  it('honours Retry-After, and keeps deliveries in order', async () => {
     const times: number[] = [];
     receiver.answer = (response) => {
       times.push(Date.now());
@@ -176,13 +182,13 @@ describe('a webhook', () => {
     expect((times[1] ?? 0) - (times[0] ?? 0)).toBeGreaterThanOrEqual(2_900);
   });
 
-  it('ends with 410, which the audit trail and the other webhooks tell, until somebody enables it', async () => {
+  it('is disabled by a 410 until it is re-enabled, which the audit log and other webhooks report', async () => {
     const other = await WebhookReceiver.start();
     await aWebhook({ url: other.url, events: ['webhook.disabled'] });
     receiver.answer = answering(410);
     const webhook = await aWebhook();
     await world.aConfig(project, schema);
-    const { event } = await other.until('the end', () => true);
+    const { event } = await other.until('webhook.disabled', () => true);
     expect(event).toMatchObject({ type: 'webhook.disabled', data: { webhookId: webhook.id, actor: null } });
     const { body } = await world.asAdmin('get', webhook.path).expect(200);
     expect(body).toMatchObject({ enabled: false, disabledReason: 'gone' });
@@ -197,7 +203,7 @@ describe('a webhook', () => {
     await other.stop();
   });
 
-  it('is silent where a backup was restored, until its secret is rotated, and then begins from there', async () => {
+  it('is disabled after a backup is restored, and resumes with new events once its secret is rotated', async () => {
     const webhook = await aWebhook();
     await world.aConfig(project, schema, 'before');
     await receiver.until('a change', () => true);
@@ -225,7 +231,9 @@ describe('a webhook', () => {
       await ask('post', configs)
         .send({ key: 'heard', ...config })
         .expect(201);
-      const heard = await receiver.until('a change of the copy', ({ body: sent }) => sent.includes('"heard"'));
+      const heard = await receiver.until('a change from the restored cluster', ({ body: sent }) =>
+        sent.includes('"heard"'),
+      );
       verified(rotated.secret, heard);
       expect(receiver.received.map(({ event }) => event.data.changes?.[0]?.key)).toEqual(['before', 'heard']);
     } finally {
@@ -233,24 +241,29 @@ describe('a webhook', () => {
     }
   });
 
-  /** All lead to the test's own receiver, if anywhere: the ranges themselves are tested where nothing can be called. */
+  /** These URLs can only reach the test's own receiver. The address ranges are covered by tests that make no calls. */
   it.each([
     ['no URL', () => 'receiver', 400, 'validation-failed'],
     ['another protocol', () => receiver.url.replace('http', 'ftp'), 400, 'validation-failed'],
     ['a password', () => receiver.url.replace('//', '//user:password@'), 400, 'validation-failed'],
-    ['http and another host', () => receiver.url.replace('127.0.0.1', '[::ffff:127.0.0.1]'), 400, 'validation-failed'],
+    [
+      'http with a host that is not allowed',
+      () => receiver.url.replace('127.0.0.1', '[::ffff:127.0.0.1]'),
+      400,
+      'validation-failed',
+    ],
     [
       'a host that is not public',
       () => receiver.url.replace('http://127.0.0.1', 'https://[::ffff:127.0.0.1]'),
       422,
       'webhook-address-refused',
     ],
-  ])('is not made for %s', async (_what, url, status, code) => {
+  ])('cannot be created with %s', async (_what, url, status, code) => {
     const answer = await world.asAdmin('post', `/v1/projects/${project.id}/webhooks`).send({ url: url() });
     problemIn(answer, status, code);
   });
 
-  it('belongs to its project, which has at most twenty', async () => {
+  it('belongs to one project, which can have at most twenty', async () => {
     const webhook = await aWebhook();
     const elsewhere = await world.aProject();
     const missing = await world.asAdmin('get', `/v1/projects/${elsewhere.id}/webhooks/${webhook.id}`);

@@ -15,11 +15,11 @@ const nobody = '00000000-0000-4000-8000-000000000000';
 
 export const accessProblems: readonly Case[] = [
   unauthenticated('no token', ({ world }) => world.http('get', '/v1/auth/me')),
-  unauthenticated('a token that is none', ({ world }) => world.as({ accessToken: 'x.y.z' }, 'get', '/v1/auth/me')),
+  unauthenticated('a malformed token', ({ world }) => world.as({ accessToken: 'x.y.z' }, 'get', '/v1/auth/me')),
   unauthenticated('another scheme', ({ world }) =>
     world.http('get', '/v1/auth/me').auth('admin@example.com', adminPassword),
   ),
-  unauthenticated('a refresh token that is none', ({ world }) =>
+  unauthenticated('a malformed refresh token', ({ world }) =>
     world.http('post', '/v1/auth/refresh').send({ refreshToken: 'x' }),
   ),
   cases(401, 'invalid-credentials')('a wrong password', ({ world, viewer }) =>
@@ -33,12 +33,12 @@ export const accessProblems: readonly Case[] = [
   ),
   invalidApiKey('an unknown API key', ({ world }) => world.http('get', '/v1/read/cfg_x/app')),
   invalidApiKey('no API key', ({ world }) => world.http('get', '/v1/read')),
-  forbidden('a viewer who deletes', (shop) => shop.asViewer('delete', shop.config())),
-  forbidden('a user who lists users', (shop) => shop.asViewer('get', '/v1/users')),
-  forbidden('a user who appoints themselves', (shop) =>
+  forbidden('a delete by a viewer', (shop) => shop.asViewer('delete', shop.config())),
+  forbidden('listing users as a non-administrator', (shop) => shop.asViewer('get', '/v1/users')),
+  forbidden('a user making themselves an administrator', (shop) =>
     shop.asViewer('patch', `/v1/users/${shop.viewer.userId}`, { isAdmin: true }),
   ),
-  cases(403, 'login-not-granted')('a program that nobody has let log in', ({ world }) =>
+  cases(403, 'login-not-granted')('a CLI login that has not been approved', ({ world }) =>
     world.http('post', '/v1/auth/exchange').send({ secret: 'x'.repeat(43) }),
   ),
   missing('an unknown route', 'route-not-found', (shop) => shop.admin('get', '/v1/nowhere')),
@@ -56,20 +56,18 @@ export const accessProblems: readonly Case[] = [
     shop.admin('get', `/v1/schemas/${shop.schema.id}/versions/9`),
   ),
   missing('an unknown config', 'config-not-found', (shop) => shop.admin('get', shop.at('/configs/none'))),
-  missing('the history of a config that never was', 'config-not-found', (shop) =>
+  missing('the history of a config that never existed', 'config-not-found', (shop) =>
     shop.admin('get', shop.at('/configs/none/revisions')),
   ),
-  missing('an unknown config of the read API', 'config-not-found', ({ world, project }) =>
+  missing('an unknown config in the read API', 'config-not-found', ({ world, project }) =>
     world.http('get', '/v1/read/none').set('X-API-Key', project.apiKey),
   ),
   missing('an unknown changeset', 'changeset-not-found', (shop) => shop.admin('get', '/v1/changesets/nothing')),
   missing('an unknown revision', 'revision-not-found', (shop) => shop.admin('get', shop.config('/revisions/9'))),
-  missing('an unknown version to go back to', 'revision-not-found', (shop) =>
+  missing('a rollback to an unknown version', 'revision-not-found', (shop) =>
     shop.admin('post', shop.config('/rollback'), { targetVersion: 9, expectedVersion: 1 }),
   ),
-  missing('an unknown member to remove', 'member-not-found', (shop) =>
-    shop.admin('delete', '/v1/cluster/members/node-9'),
-  ),
+  missing('removing an unknown node', 'member-not-found', (shop) => shop.admin('delete', '/v1/cluster/members/node-9')),
   missing('an unknown problem', 'problem-not-found', (shop) => shop.admin('get', '/problems/none')),
   wrongMethod('delete', '/v1/projects'),
   wrongMethod('post', '/v1/projects/{project}'),

@@ -13,8 +13,8 @@ const parameter = (path: string, name: string): Case =>
 
 const texts: readonly Case[] = [
   malformed('a body that is not JSON', (shop) => shop.text('post', '/v1/projects', '{"name":}')),
-  malformed('an empty text as JSON', (shop) => shop.text('post', '/v1/projects', ' ')),
-  cases(400, 'malformed-file')('a file with a tab where YAML wants spaces', (shop) =>
+  malformed('a blank body', (shop) => shop.text('post', '/v1/projects', ' ')),
+  cases(400, 'malformed-file')('a YAML file indented with a tab', (shop) =>
     shop.text('post', shop.at('/import'), 'format: 1\n\tproject: shop\n'),
   ),
   malformed('two values', (shop) => shop.text('post', '/v1/projects', '{} {}')),
@@ -28,21 +28,21 @@ const texts: readonly Case[] = [
 ];
 
 const bodies: readonly Case[] = [
-  body('a body that is no object', '', (shop) => shop.text('post', '/v1/projects', '[]')),
+  body('a body that is not an object', '', (shop) => shop.text('post', '/v1/projects', '[]')),
   body('no body', '', (shop) => shop.admin('post', '/v1/projects')),
-  body('an unknown member', '/colour', (shop) => shop.admin('post', '/v1/projects', { name: 'x', colour: 'red' })),
-  body('a member named __proto__', '/__proto__', (shop) =>
+  body('an unknown field', '/colour', (shop) => shop.admin('post', '/v1/projects', { name: 'x', colour: 'red' })),
+  body('a field named __proto__', '/__proto__', (shop) =>
     shop.text('post', '/v1/projects', '{"name":"x","__proto__":{}}'),
   ),
-  invalid('a missing member', (shop) => shop.admin('post', '/v1/projects', { description: 'x' }), [
+  invalid('a missing field', (shop) => shop.admin('post', '/v1/projects', { description: 'x' }), [
     { pointer: '/name', keyword: 'required', message: 'is required' },
   ]),
-  invalid('a member of a wrong type', (shop) => shop.admin('post', '/v1/projects', { name: 7 }), [
+  invalid('a field of the wrong type', (shop) => shop.admin('post', '/v1/projects', { name: 7 }), [
     { pointer: '/name', keyword: 'isString', message: 'must be a string' },
   ]),
   ...['/v1/projects', '/v1/schemas', '/v1/users'].map((path) =>
     invalid(
-      `a name of white space at ${path}`,
+      `a whitespace-only name at ${path}`,
       (shop) => {
         const more = {
           '/v1/schemas': { content: {} },
@@ -54,36 +54,36 @@ const bodies: readonly Case[] = [
     ),
   ),
   ...(['/configs/{key}', '', '/roles/{viewer}'] as const).map((path) =>
-    body(`an unknown member in a deletion of ${path || 'a project'}`, '/nonsense', (shop) =>
+    body(`an unknown field when deleting ${path || 'a project'}`, '/nonsense', (shop) =>
       shop.admin('delete', shop.at(path.replace('{key}', shop.key).replace('{viewer}', shop.viewer.userId)), {
         nonsense: 1,
       }),
     ),
   ),
-  body('a deletion with an array', '', (shop) => shop.text('delete', shop.at(''), '[]')),
-  body('a wrong version in a deletion', '/expectedVersion', (shop) =>
+  body('a delete with an array body', '', (shop) => shop.text('delete', shop.at(''), '[]')),
+  body('an invalid version in a delete', '/expectedVersion', (shop) =>
     shop.admin('delete', shop.config(), { expectedVersion: '1' }),
   ),
   invalid(
-    'another version in the query of a deletion than in its body',
+    'a delete with different versions in the query and the body',
     (shop) => shop.admin('delete', `${shop.config()}?expectedVersion=1`, { expectedVersion: 2 }),
     [{ parameter: 'expectedVersion' }],
   ),
-  body('a content left out', '/content', (shop) => shop.admin('put', shop.config(), { expectedVersion: 1 })),
+  body('missing content', '/content', (shop) => shop.admin('put', shop.config(), { expectedVersion: 1 })),
   ...[0, 1.5, '1', -1].map((expectedVersion) =>
     body(`the version ${JSON.stringify(expectedVersion)}`, '/expectedVersion', (shop) =>
       shop.admin('put', shop.config(), { content: { port: 1 }, expectedVersion }),
     ),
   ),
-  body('a wrong key', '/key', (shop) =>
+  body('an invalid key', '/key', (shop) =>
     shop.admin('post', shop.at('/configs'), { key: '.x', schemaId: shop.schema.id, content: 1 }),
   ),
   invalid(
-    'a key in another script',
+    'a key with non-Latin letters',
     (shop) => shop.admin('post', shop.at('/configs'), { key: 'настройки', schemaId: shop.schema.id, content: 1 }),
-    [{ pointer: '/key', keyword: 'matches', message: expect.stringContaining('letters a to z and A to Z') }],
+    [{ pointer: '/key', keyword: 'matches', message: expect.stringContaining('ASCII letters') }],
   ),
-  body('a wrong role', '/role', (shop) =>
+  body('an invalid role', '/role', (shop) =>
     shop.admin('post', shop.at('/roles'), { userId: shop.viewer.userId, role: 'owner' }),
   ),
   body('neither userId nor email', '', (shop) => shop.admin('post', shop.at('/roles'), { role: 'viewer' })),
@@ -92,10 +92,10 @@ const bodies: readonly Case[] = [
       shop.admin('post', '/v1/users', { email: 'a@example.com', password }),
     ),
   ),
-  body('an e-mail that is none', '/email', (shop) =>
+  body('an invalid email address', '/email', (shop) =>
     shop.admin('post', '/v1/users', { email: 'a', password: 'x'.repeat(8) }),
   ),
-  body('a new password of one’s own without the current one', '/currentPassword', (shop) =>
+  body('changing one’s own password without the current one', '/currentPassword', (shop) =>
     shop.asViewer('patch', `/v1/users/${shop.viewer.userId}`, { password: 'another password' }),
   ),
 ];
@@ -130,18 +130,18 @@ const parameters: readonly Case[] = [
   parameter('/v1/projects/{project}/configs/{key}/diff?from=1&to=x', 'to'),
   parameter('/v1/projects/{project}/configs/{key}/revisions/0', 'version'),
   invalid(
-    'another version in the query than in the body',
+    'different versions in the query and the body',
     (shop) => shop.admin('put', `${shop.config()}?expectedVersion=2`, { content: { port: 1 }, expectedVersion: 1 }),
     [{ parameter: 'expectedVersion' }],
   ),
   invalid(
-    'an expectedVersion for what has no version',
+    'an expectedVersion for an unversioned resource',
     (shop) => shop.admin('delete', `${shop.at('')}?expectedVersion=1`),
     [{ parameter: 'expectedVersion' }],
   ),
   ...(['put', 'patch', 'delete'] as const).map((method) =>
     invalid(
-      `a parameter of reads in a ${method}`,
+      `a read parameter in a ${method}`,
       (shop) => {
         const path = method === 'patch' ? shop.at('') : shop.config();
         const body = { put: { content: { port: 1 }, expectedVersion: 1 }, patch: { description: 'x' }, delete: {} };
@@ -150,12 +150,12 @@ const parameters: readonly Case[] = [
       [{ parameter: 'minIndex' }],
     ),
   ),
-  invalid('a wrong percent-encoding', (shop) => shop.admin('get', '/v1/projects/%ff'), [{ parameter: 'path' }]),
+  invalid('invalid percent-encoding', (shop) => shop.admin('get', '/v1/projects/%ff'), [{ parameter: 'path' }]),
 ];
 
 const headers: readonly Case[] = [
   invalid(
-    'an If-Match that is no ETag',
+    'an If-Match that is not an ETag',
     (shop) => shop.admin('put', shop.config(), { content: { port: 1 } }).set('If-Match', '42'),
     [{ header: 'If-Match' }],
   ),

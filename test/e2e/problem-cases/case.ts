@@ -1,7 +1,7 @@
 import type { Response, Test } from 'supertest';
 import type { Method, Session, TestProject, TestSchema, World } from '../../support/world';
 
-/** A project with one config and one viewer, to whom everything goes wrong. */
+/** The fixture for the problem cases: a project with one config and one viewer. */
 export class Shop {
   private constructor(
     readonly world: World,
@@ -35,7 +35,7 @@ export class Shop {
     return this.world.as(this.viewer, method, path).send(body);
   }
 
-  /** A body as it is written here. */
+  /** Sends the body verbatim. */
   text(method: Method, path: string, body: string): Test {
     return this.world.asAdmin(method, path).type('application/json').send(body);
   }
@@ -50,13 +50,13 @@ export interface Case {
   readonly status: number;
   readonly code: string;
   readonly send: (shop: Shop) => Promise<Response>;
-  /** Places that `errors` must name, in any order and no others. */
+  /** The exact set of locations that `errors` must list, in any order. */
   readonly at?: readonly Readonly<Record<string, unknown>>[];
 }
 
 type Send = Case['send'];
 
-/** Cases of one status and code. */
+/** Returns a factory for cases with this status and code. */
 export const cases =
   (status: number, code: string) =>
   (what: string, send: Send, at?: Case['at']): Case => ({ what, status, code, send, ...(at && { at }) });

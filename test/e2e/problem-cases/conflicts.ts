@@ -7,24 +7,24 @@ const required = cases(428, 'version-required');
 const uri = 'https://schemas.example.com/taken';
 
 const taken: readonly Case[] = [
-  conflict('an e-mail twice', 'email-taken', (shop) =>
+  conflict('a duplicate email address', 'email-taken', (shop) =>
     shop.admin('post', '/v1/users', { email: shop.viewer.email.toUpperCase(), password: 'x'.repeat(8) }),
   ),
-  conflict('an e-mail of somebody else', 'email-taken', (shop) =>
+  conflict("another user's email address", 'email-taken', (shop) =>
     shop.admin('patch', `/v1/users/${shop.viewer.userId}`, { email: shop.world.admin.email }),
   ),
-  conflict('a key twice', 'key-taken', (shop) =>
+  conflict('a duplicate key', 'key-taken', (shop) =>
     shop.admin('post', shop.at('/configs'), { key: shop.key, schemaId: shop.schema.id, content: { port: 1 } }),
   ),
-  conflict('a file with another schema of the same name', 'import-differs', async (shop) => {
+  conflict('an import with a different schema of the same name', 'import-differs', async (shop) => {
     const name = unique('schema');
     await shop.world.aSchema({}, name);
     return shop.admin('post', shop.at('/import'), { format: 1, schemas: { [name]: true } });
   }),
-  conflict('the name of a project twice', 'name-taken', (shop) =>
+  conflict('a duplicate project name', 'name-taken', (shop) =>
     shop.admin('post', '/v1/projects', { name: shop.project.name }),
   ),
-  conflict('the name of a schema twice', 'name-taken', async (shop) => {
+  conflict('a duplicate schema name', 'name-taken', async (shop) => {
     const name = unique('schema');
     await shop.world.aSchema({}, name);
     return shop.admin('post', '/v1/schemas', { name, content: {} });
@@ -32,16 +32,16 @@ const taken: readonly Case[] = [
   conflict('a second role', 'role-exists', (shop) =>
     shop.admin('post', shop.at('/roles'), { email: shop.viewer.email, role: 'admin' }),
   ),
-  conflict('a code of a program twice', 'code-used', async (shop) => {
+  conflict('a reused login code', 'code-used', async (shop) => {
     const grant = { code: '0123456789abcde', machine: 'laptop' };
     await shop.admin('post', '/v1/auth/grants', grant).expect(200);
     return shop.asViewer('post', '/v1/auth/grants', grant);
   }),
-  conflict('an $id twice', 'schema-id-taken', async (shop) => {
+  conflict('a duplicate $id', 'schema-id-taken', async (shop) => {
     await shop.world.aSchema({ $id: uri });
     return shop.admin('post', '/v1/schemas', { name: unique('schema'), content: { $id: uri } });
   }),
-  conflict('the $id of a draft', 'schema-id-taken', (shop) =>
+  conflict('the $id of a meta-schema', 'schema-id-taken', (shop) =>
     shop.admin('post', '/v1/schemas', {
       name: unique('schema'),
       content: { $id: 'http://json-schema.org/draft-07/schema' },
@@ -62,7 +62,7 @@ const inTheWay: readonly Case[] = [
   conflict('an environment of an environment', 'nested-environment', async (shop) =>
     shop.admin('post', `/v1/projects/${await anEnvironment(shop)}/environments`, { name: 'test' }),
   ),
-  conflict('a promotion to a project that is no environment', 'not-an-environment', (shop) =>
+  conflict('promoting to a project that is not an environment', 'not-an-environment', (shop) =>
     shop.admin('post', shop.at('/promotions')),
   ),
   conflict('too many environments', 'too-many-environments', async (shop) => {
@@ -88,17 +88,17 @@ const inTheWay: readonly Case[] = [
 const node = { id: 'node-2', raftAddress: '127.0.0.1:7402', apiAddress: 'http://127.0.0.1:8082' };
 const ofTheCluster: readonly Case[] = [
   conflict('removing the only node', 'last-voter', (shop) => shop.admin('delete', '/v1/cluster/members/node-1')),
-  conflict('taking the only vote', 'last-voter', (shop) => shop.admin('post', '/v1/cluster/members/node-1/demote')),
-  conflict('leadership without another voter', 'last-voter', (shop) =>
+  conflict('demoting the only voter', 'last-voter', (shop) => shop.admin('post', '/v1/cluster/members/node-1/demote')),
+  conflict('transferring leadership without another voter', 'last-voter', (shop) =>
     shop.admin('post', '/v1/cluster/leader/transfer'),
   ),
-  conflict('a node to a cluster without a secret', 'node-not-joinable', (shop) =>
+  conflict('adding a node to a cluster without a secret', 'node-not-joinable', (shop) =>
     shop.admin('post', '/v1/cluster/members', node),
   ),
-  conflict('a backup for a cluster in use', 'cluster-not-empty', (shop) => shop.admin('post', '/v1/cluster/restore')),
-  conflict('a rebuild of a mirror that is off', 'mirror-off', (shop) =>
-    shop.admin('post', '/v1/cluster/mirror/rebuild'),
+  conflict('restoring into a cluster that is in use', 'cluster-not-empty', (shop) =>
+    shop.admin('post', '/v1/cluster/restore'),
   ),
+  conflict('rebuilding a disabled mirror', 'mirror-off', (shop) => shop.admin('post', '/v1/cluster/mirror/rebuild')),
 ];
 
 const stale: readonly Case[] = [
@@ -108,13 +108,13 @@ const stale: readonly Case[] = [
   conflict('a stale expectedVersion in a query', 'version-conflict', (shop) =>
     shop.admin('delete', `${shop.config()}?expectedVersion=7`),
   ),
-  conflict('a stale expectedVersion in the body of a deletion', 'version-conflict', (shop) =>
+  conflict('a stale expectedVersion in the body of a delete', 'version-conflict', (shop) =>
     shop.admin('delete', shop.config(), { expectedVersion: 7 }),
   ),
-  conflict('a stale expectedVersion in the body of the deletion of a schema', 'version-conflict', (shop) =>
+  conflict('a stale expectedVersion in the body of a schema delete', 'version-conflict', (shop) =>
     shop.admin('delete', `/v1/schemas/${shop.schema.id}`, { expectedVersion: 7 }),
   ),
-  conflict('a stale expectedVersion of a schema', 'version-conflict', (shop) =>
+  conflict('a stale expectedVersion for a schema', 'version-conflict', (shop) =>
     shop.admin('put', `/v1/schemas/${shop.schema.id}`, { content: portSchema, expectedVersion: 7 }),
   ),
   conflict('a stale expectedVersion for a rollback', 'version-conflict', (shop) =>
@@ -132,7 +132,7 @@ const stale: readonly Case[] = [
       return shop.admin('delete', path).set('If-Match', '"1"');
     }),
   ),
-  cases(412, 'version-conflict')('the ETag of another server', (shop) =>
+  cases(412, 'version-conflict')('an ETag from another server', (shop) =>
     shop.admin('put', shop.config(), { content: { port: 1 }, expectedVersion: 1 }).set('If-Match', '"abc"'),
   ),
 ];

@@ -1,6 +1,6 @@
 import { signingSecret } from '../permission-matrix/actors';
 
-/** What nobody may find where it does not belong, by the name under which a failed test tells of it. */
+/** Values that must not leak, keyed by the name that a failing test reports. */
 export type Secrets = ReadonlyMap<string, string>;
 
 export const marked = {
@@ -18,18 +18,18 @@ export const marked = {
   content: 'marked-content-of-a-config',
 } as const;
 
-/** The operations whose answers show a secret, once and on purpose, to whom it belongs. */
+/** The operations that intentionally return a secret to its owner, once. */
 export const shownOnce: ReadonlySet<string> = new Set([
   ...['login', 'refreshTokens', 'createProject', 'regenerateApiKey'],
   ...['createWebhook', 'rotateWebhookSecret', 'createToken'],
 ]);
 
-/** A value in the ways in which it may be written. */
+/** Returns the encodings in which a secret could appear. */
 function writings(secret: string): ReadonlySet<string> {
   const base64 = Buffer.from(secret).toString('base64').replace(/=+$/, '');
   return new Set([secret, encodeURIComponent(secret), JSON.stringify(secret).slice(1, -1), base64]);
 }
 
-/** The names of the secrets that a text shows. */
+/** Returns the names of the secrets that appear in a text. */
 export const shownIn = (text: string, secrets: Secrets): readonly string[] =>
   [...secrets].filter(([, secret]) => [...writings(secret)].some((form) => text.includes(form))).map(([name]) => name);

@@ -10,16 +10,16 @@ export interface WrongRequest {
 }
 
 interface From {
-  /** Ids with which the operation finds what it asks for. */
+  /** Valid path parameters for the operation. */
   readonly usual: Readonly<Record<string, string | number>>;
   readonly accessToken: string;
   readonly secret: string;
-  /** Whether it is a credential that this service made, which it knows by its form wherever it stands. */
+  /** Whether the secret is a credential issued by this service, which can be recognized anywhere by its format. */
   readonly isOfKnownForm: boolean;
 }
 
 const json = { 'Content-Type': 'application/json' };
-/** Not X-Request-Id, which is told again on purpose: api.md, conventions. */
+/** Excludes X-Request-Id, which is echoed on purpose (see the conventions in api.md). */
 const headersWithValues = [
   'Idempotency-Key',
   'If-Match',
@@ -30,7 +30,7 @@ const headersWithValues = [
 ];
 const otherHeaders = ['Cookie', 'X-Api-Key', 'Proxy-Authorization', 'Referer', 'Origin', 'User-Agent', 'traceparent'];
 
-/** One operation with a secret wherever a confused client could put it. */
+/** Builds variants of one operation with the secret in every place where a confused client could put it. */
 export function wrongRequests({ method, path, query, members }: Operation, from: From): readonly WrongRequest[] {
   const { usual, accessToken, secret, isOfKnownForm } = from;
   const authorized = { Authorization: `Bearer ${accessToken}` };
@@ -38,15 +38,21 @@ export function wrongRequests({ method, path, query, members }: Operation, from:
   const parameters = [...query, 'password', 'apiKey', 'access_token', 'refreshToken'];
   const made: WrongRequest[] = [
     ...parameters.map((name) => ({
-      ...{ what: `query ${name}`, method, headers: authorized },
+      what: `query ${name}`,
+      method,
+      headers: authorized,
       path: `${right}?${name}=${encodeURIComponent(secret)}`,
     })),
     ...[...headersWithValues, ...otherHeaders].map((name) => ({
-      ...{ what: `header ${name}`, method, path: right },
+      what: `header ${name}`,
+      method,
+      path: right,
       headers: { ...authorized, [name]: secret },
     })),
     ...['Bearer', 'Basic', 'Digest', ''].map((scheme) => ({
-      ...{ what: `authorization ${scheme}`, method, path: right },
+      what: `authorization ${scheme}`,
+      method,
+      path: right,
       headers: { Authorization: `${scheme} ${secret}`.trim() },
     })),
     { what: 'another method', method: 'TRACE', path: right, headers: authorized },
@@ -78,17 +84,17 @@ function inBody(of: {
   const { method, path, authorized, secret, members } = of;
   const bodies: readonly (readonly [string, string])[] = [
     ['not JSON', secret],
-    ['cut short', `{"password":"${secret}`],
-    ['with something behind it', `{"password":"${secret}"} ${secret}`],
-    ['with a member twice', `{"password":"${secret}","password":"${secret}"}`],
-    ['with a number that is none', `{"password":"${secret}","n":1e400}`],
+    ['truncated', `{"password":"${secret}`],
+    ['with trailing data', `{"password":"${secret}"} ${secret}`],
+    ['with a duplicate field', `{"password":"${secret}","password":"${secret}"}`],
+    ['with an out-of-range number', `{"password":"${secret}","n":1e400}`],
     ['a string', JSON.stringify(secret)],
     ['a list', JSON.stringify([secret])],
-    ['unknown members', JSON.stringify({ unknown: secret, password_: { nested: [secret] } })],
+    ['unknown fields', JSON.stringify({ unknown: secret, password_: { nested: [secret] } })],
     ...[secret, [secret], { nested: secret }].map(
       (value) =>
         [
-          `members that are a ${Array.isArray(value) ? 'list' : typeof value}`,
+          `fields of type ${Array.isArray(value) ? 'list' : typeof value}`,
           JSON.stringify(Object.fromEntries(members.map((name) => [name, value]))),
         ] as const,
     ),
@@ -96,7 +102,19 @@ function inBody(of: {
   const headers = { ...authorized, ...json };
   return [
     ...bodies.map(([what, body]) => ({ what: `body ${what}`, method, path, headers, body })),
-    { what: 'body of a wrong type', method, path, headers: { ...headers, 'Content-Type': secret }, body: secret },
-    { what: 'body of a wrong coding', method, path, headers: { ...headers, 'Content-Encoding': secret }, body: secret },
+    {
+      what: 'body with an invalid Content-Type',
+      method,
+      path,
+      headers: { ...headers, 'Content-Type': secret },
+      body: secret,
+    },
+    {
+      what: 'body with an invalid Content-Encoding',
+      method,
+      path,
+      headers: { ...headers, 'Content-Encoding': secret },
+      body: secret,
+    },
   ];
 }

@@ -28,7 +28,7 @@ beforeAll(async () => {
     },
   );
   project = await world.aProject();
-  // Requests have little time here, and run from source the thread that inspects schemas may need more to start.
+  // Retry: the request timeout is short here, and the schema worker starts slowly when run from source.
   const schema = await eventually('a schema is created', () => world.aSchema().catch(() => undefined));
   const { key } = await world.aConfig(project, schema);
   config = `/v1/projects/${project.id}/configs/${key}`;
@@ -45,7 +45,7 @@ const describeProject = (description: string, key = unique('once')) =>
 const readiness = async (): Promise<Response> => world.http('get', '/ready');
 
 describe('an unexpected exception', () => {
-  it('is an internal-error that shows nothing of the inside', async () => {
+  it('returns internal-error without leaking details', async () => {
     jest.spyOn(world.app.get(SchemasService), 'list').mockImplementation(() => {
       throw new Error('select * from secrets');
     });
@@ -60,7 +60,7 @@ describe('an unexpected exception', () => {
     expect(told).toHaveBeenCalledWith({ err: new Error('select * from secrets'), ...names }, 'unexpected exception');
   });
 
-  it('in apply never reaches the log', async () => {
+  it('in apply is caught before the command reaches the log', async () => {
     const node = world.app.get(ConsensusNode);
     const before = node.log.status().lastIndex;
     jest.spyOn(createProject, 'apply').mockImplementation(() => {
@@ -72,22 +72,22 @@ describe('an unexpected exception', () => {
   });
 });
 
-describe('what this node asks of its log without being asked itself', () => {
-  it('is no secret when it fails for a reason that nobody foresaw; that there is no leader is none to tell', async () => {
+describe("the node's background read-index calls", () => {
+  it('log unexpected errors, but not the lack of a leader', async () => {
     const { log } = world.app.get(ConsensusNode);
     const told = jest.spyOn(PinoLogger.prototype, 'error').mockReturnValue(undefined);
     const asked = jest.spyOn(log, 'readIndex').mockRejectedValue(new LogError('no-leader', 'No leader is known.'));
-    await eventually('the log was asked', () => Promise.resolve(asked.mock.calls.length > 2 || undefined));
+    await eventually('readIndex was called', () => Promise.resolve(asked.mock.calls.length > 2 || undefined));
     expect(told).not.toHaveBeenCalled();
     const mistake = new Error('a mistake in the log');
     asked.mockRejectedValue(mistake);
-    await eventually('the node says so', () => Promise.resolve(told.mock.calls.length > 0 || undefined));
-    expect(told).toHaveBeenCalledWith({ err: mistake }, 'the state could not be confirmed');
+    await eventually('the error is logged', () => Promise.resolve(told.mock.calls.length > 0 || undefined));
+    expect(told).toHaveBeenCalledWith({ err: mistake }, 'failed to confirm the state');
   });
 });
 
-describe('a body that stops half way', () => {
-  it('is 408, and the connection ends', async () => {
+describe('a body that stalls halfway', () => {
+  it('gets 408, and the connection is closed', async () => {
     const head = ['POST /v1/auth/login HTTP/1.1', 'Host: x', 'Content-Type: application/json', 'Content-Length: 100'];
     const answer = await sendRaw(world.url, [...head, '', '{"email":'].join('\r\n'));
     expect(answer.status).toBe(408);
@@ -97,12 +97,12 @@ describe('a body that stops half way', () => {
 });
 
 describe('a read that this node cannot serve', () => {
-  it('is too-stale beyond its bound', async () => {
+  it('returns too-stale beyond maxStaleness', async () => {
     await world.asAdmin('get', `${config}?consistency=local&maxStaleness=10s`).expect(200);
     problemIn(await world.asAdmin('get', `${config}?consistency=local&maxStaleness=0ms`), 503, 'too-stale');
   });
 
-  it('waits for minIndex, and says index-not-reached when it does not come', async () => {
+  it('waits for minIndex, and returns index-not-reached on timeout', async () => {
     const { headers } = await world.asAdmin('get', config).expect(200);
     const next = Number(headers['x-config-index']) + 1;
     const waiting = world.asAdmin('get', `${config}?consistency=local&minIndex=${next}`).then((answer) => answer);
@@ -113,7 +113,7 @@ describe('a read that this node cannot serve', () => {
     problemIn(await read, 503, 'index-not-reached');
   });
 
-  it('is no-leader when the log has none', async () => {
+  it('returns no-leader when there is no leader', async () => {
     const { log } = world.app.get(ConsensusNode);
     jest.spyOn(log, 'readIndex').mockRejectedValue(new LogError('no-leader', 'No leader is known.'));
     problemIn(await world.asAdmin('get', config), 503, 'no-leader');
@@ -124,7 +124,7 @@ describe('a read that this node cannot serve', () => {
 });
 
 describe('a stalled disk', () => {
-  it('gives 504 to what was proposed, 503 to what is too much, and answers reads', async () => {
+  it('returns 504 for proposed writes and 503 once the queue is full, and still serves reads', async () => {
     const keys = Array.from({ length: maxPending }, (_, n) => unique(`stalled-${n}`));
     disk.beginStall();
     try {
@@ -140,7 +140,7 @@ describe('a stalled disk', () => {
     } finally {
       disk.endStall();
     }
-    // The outcome is known under the same key, and happens once.
+    // A retry with the same key returns the outcome, and each write is applied once.
     const answers = await Promise.all(keys.map((key) => describeProject(key, key).expect(200)));
     expect(answers.map(({ body }) => body.description)).toEqual(keys);
     const { body } = await world.asAdmin('get', `/v1/audit?command=project.update&limit=200`).expect(200);
@@ -151,8 +151,8 @@ describe('a stalled disk', () => {
   });
 });
 
-describe('a database that is away', () => {
-  it('stops neither reads of the current state nor writes; history is 503, and nothing is lost', async () => {
+describe('an unavailable database', () => {
+  it('still allows current reads and writes, returns 503 for history, and loses nothing', async () => {
     await database.close();
     try {
       await describeProject('written while the database was away').expect(200);
@@ -172,7 +172,7 @@ describe('a database that is away', () => {
       await database.open();
     }
     await world.untilReady();
-    const { body } = await eventually('the history is there', async () => {
+    const { body } = await eventually('the history is available', async () => {
       const answer = await world.asAdmin('get', '/v1/audit?command=project.update&limit=1');
       return answer.status === 200 ? answer : undefined;
     });
@@ -180,7 +180,7 @@ describe('a database that is away', () => {
     expect((await world.asAdmin('get', '/v1/audit/verify').expect(200)).body).toMatchObject({ valid: true });
   });
 
-  it('that does not answer is a timeout', async () => {
+  it('causes a timeout if it hangs', async () => {
     await world.asAdmin('get', `${config}/revisions`).expect(200);
     database.pause();
     try {
@@ -192,4 +192,4 @@ describe('a database that is away', () => {
   });
 });
 
-it('has needed no restart', () => expect(world.fatal).toEqual([]));
+it('hit no fatal error in any of these tests', () => expect(world.fatal).toEqual([]));

@@ -6,12 +6,12 @@ import { eventually } from '../../support/eventually';
 import { aWorld, portSchema } from '../../support/world';
 import type { World } from '../../support/world';
 
-describe('history after a crash of PostgreSQL that took its newest commits', () => {
+describe('history after a PostgreSQL crash that lost its latest commits', () => {
   let world: World;
   const clients: Client[] = [];
 
   beforeAll(async () => {
-    // Only the first commit is a synchronous one: a crash can take everything after it.
+    // Only the first commit is synchronous, so a crash can lose everything after it.
     jest.replaceProperty(persisterDefaults as { syncIntervalMs: number }, 'syncIntervalMs', 3_600_000);
     world = await aWorld();
   });
@@ -29,7 +29,10 @@ describe('history after a crash of PostgreSQL that took its newest commits', () 
     return client;
   }
 
-  /** Takes away what came after the index, and all connections with it; the node cannot write until the answer is called. */
+  /**
+   * Simulates a crash: drops all rows after `index` and all connections. The node cannot write until the returned
+   * function is called.
+   */
   async function crashBackTo(index: number): Promise<() => Promise<unknown>> {
     const [crash, holder] = [await connected(), await connected()];
     await crash.query('BEGIN');
@@ -38,7 +41,7 @@ describe('history after a crash of PostgreSQL that took its newest commits', () 
     const pid = (await holder.query<{ pid: number }>('SELECT pg_backend_pid() AS pid')).rows[0]?.pid;
     const held = holder.query('SELECT 1 FROM raft_meta FOR UPDATE');
     const isQueued = 'SELECT 1 FROM pg_locks WHERE pid = $1 AND NOT granted';
-    await eventually('the lock is waited for', async () => (await crash.query(isQueued, [pid])).rowCount !== 0);
+    await eventually('the lock request is queued', async () => (await crash.query(isQueued, [pid])).rowCount !== 0);
     for (const table of ['audit_records', 'command_outcomes'])
       await crash.query(`DELETE FROM ${table} WHERE index > $1`, [index]);
     for (const table of ['config_revisions', 'schema_versions'])
@@ -52,7 +55,7 @@ describe('history after a crash of PostgreSQL that took its newest commits', () 
     return () => holder.query('ROLLBACK');
   }
 
-  it('is answered in full, as soon as the node has written it again', async () => {
+  it('is served in full once the node has rewritten it', async () => {
     const project = await world.aProject();
     const schema = await world.aSchema();
     const elsewhere = await world.aProject();
@@ -83,7 +86,7 @@ describe('history after a crash of PostgreSQL that took its newest commits', () 
     const goOn = await crashBackTo(modIndex);
     let answered = 0;
     const asked = paths.map((path) => ask(path).finally(() => answered++));
-    // Of a project that nobody asks about: whether it is applied before or after the questions must not matter.
+    // Use a project that is not being queried, so that the order of the rollback and the queries does not matter.
     const rolledBack = world
       .asAdmin('post', `${others}/rollback`)
       .send({ targetVersion: 1, expectedVersion: 2 })

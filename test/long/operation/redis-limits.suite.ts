@@ -17,7 +17,7 @@ const requests = 200;
 const slice = requests / 20;
 const secrets = { jwtSecrets: null, clusterSecrets: ['the secret that both nodes have'], dataDir: '/nowhere' };
 
-/** What a node has of Redis, without the rest of it. */
+/** Only the Redis-related parts of a node. */
 class Node {
   readonly told: string[] = [];
   readonly circuits = new Circuits();
@@ -39,7 +39,7 @@ class Node {
     return this.connections.limits?.isWell ?? false;
   }
 
-  /** Calls of Redis without an answer in time. */
+  /** Redis calls that failed, timed out or were not attempted. */
   get failed(): number {
     return this.circuits.all.reduce((sum, { counts }) => sum + counts.failed + counts.refused + counts['timed-out'], 0);
   }
@@ -67,7 +67,7 @@ describeUnless(withoutRedis, 'limits shared through Redis', () => {
   }
   const sum = (counts: readonly number[]): number => counts.reduce((total, count) => total + count, 0);
 
-  it('hold for three nodes together, but for a slice each', async () => {
+  it('hold across three nodes, within one slice per node', async () => {
     const three = await nodesOf(3);
     const answered = (): number => sum(three.map(({ circuits }) => circuits.all[0]?.counts.ok ?? 0));
     let [key, passed, calls] = ['', 0, 0];
@@ -78,18 +78,20 @@ describeUnless(withoutRedis, 'limits shared through Redis', () => {
       const before = sum(three.map(({ failed }) => failed));
       passed = sum(await Promise.all(three.map((node) => node.passed(key, requests))));
       calls = answered() - answeredBefore;
-      // On a machine that is busy with other tests an answer may come too late; then the bound is another.
+      // On a busy machine a reply may time out, which loosens the bound, so try again.
       return sum(three.map(({ failed }) => failed)) === before;
     });
     expect(passed).toBeGreaterThanOrEqual(requests);
     expect(passed).toBeLessThanOrEqual(requests + 3 * slice);
     const refused = await three[0]?.limit.consume(key);
     expect(refused).toMatchObject({ isAllowed: false });
-    console.log(`3 nodes let ${passed} of ${3 * requests} pass where ${requests} may, with ${calls} calls of Redis`);
+    console.log(
+      `3 nodes allowed ${passed} of ${3 * requests} requests with a limit of ${requests}, using ${calls} Redis calls`,
+    );
     expect(calls).toBeLessThan(requests);
   });
 
-  it('are each those of one node while Redis is dead, which is told once, and shared again when it lives', async () => {
+  it('apply per node while Redis is down, which is logged once, and are shared again when it recovers', async () => {
     const [one, other] = (await nodesOf(2)) as [Node, Node];
     await redis.kill();
     await eventually(() => nodes.every(({ isWell }) => !isWell));
@@ -101,11 +103,11 @@ describeUnless(withoutRedis, 'limits shared through Redis', () => {
     await redis.start();
     await eventually(() => nodes.every(({ isWell }) => isWell));
     const away = expect.stringMatching(
-      /^warn: Redis is away \((?:the connection ended|no answer in time|.*ECONNREFUSED.*)\): limits/,
+      /^warn: Redis is unavailable \((?:the connection closed|timed out|.*ECONNREFUSED.*)\); rate limits/,
     ) as unknown;
     for (const { told } of nodes) {
       await eventually(() => told.length > 1);
-      expect(told).toEqual([away, 'info: Redis is there again']);
+      expect(told).toEqual([away, 'info: Redis is available again']);
     }
     await eventually(async () => {
       const after = unique('key');
@@ -115,7 +117,7 @@ describeUnless(withoutRedis, 'limits shared through Redis', () => {
     });
   });
 
-  it('are those of one node while Redis refuses, and what it says is told once', async () => {
+  it('apply per node while Redis rejects writes, and its error is logged once', async () => {
     const [node] = (await nodesOf(1)) as [Node];
     await redis.client.replicaof('127.0.0.1', String(await freePort()));
     try {
@@ -124,19 +126,19 @@ describeUnless(withoutRedis, 'limits shared through Redis', () => {
         await node.passed(unique('key'), 1);
         return node.told.length > 0 && node.connections.refusal.startsWith('READONLY');
       });
-      // On a machine that is busy with other tests it may have said nothing in time before it refused.
-      expect(node.told).toEqual([expect.stringMatching(/^warn: Redis is away \((READONLY [^)]*|no answer in time)\)/)]);
+      // On a busy machine, a timeout may come before the READONLY error.
+      expect(node.told).toEqual([expect.stringMatching(/^warn: Redis is unavailable \((READONLY [^)]*|timed out)\)/)]);
     } finally {
       await redis.client.replicaof('NO', 'ONE');
     }
     await eventually(async () => {
       await node.passed(unique('key'), 1);
-      return node.told.at(-1) === 'info: Redis is there again';
+      return node.told.at(-1) === 'info: Redis is available again';
     });
     expect(node.told).toHaveLength(2);
   });
 
-  it('let nobody wait for a Redis that hangs: three calls time out, then none is made', async () => {
+  it('do not wait for a hung Redis: after three timeouts, no more calls are made', async () => {
     const [node] = (await nodesOf(1)) as [Node];
     await node.passed('before', 30);
     redis.pause();
@@ -150,10 +152,10 @@ describeUnless(withoutRedis, 'limits shared through Redis', () => {
     redis.resume();
     await eventually(() => node.isWell);
     await eventually(() => node.told.length > 1);
-    expect(node.told).toEqual([expect.stringMatching(/^warn: .*no answer in time/), expect.stringMatching(/^info: /)]);
+    expect(node.told).toEqual([expect.stringMatching(/^warn: .*\(timed out\)/), expect.stringMatching(/^info: /)]);
   });
 
-  it('count once what a Redis that hung hears late, however often it was told', async () => {
+  it('count resent requests only once when a hung Redis receives them late', async () => {
     const [node] = (await nodesOf(1)) as [Node];
     const key = unique('key');
     redis.pause();
@@ -168,7 +170,7 @@ describeUnless(withoutRedis, 'limits shared through Redis', () => {
     expect(await redis.client.get(`limit:key:${key}`)).toBe(String(4 * slice));
   });
 
-  it('keep the connection to a Redis that was started again, whatever the one before left unanswered', async () => {
+  it('keep the new connection after a Redis restart, despite commands pending on the old one', async () => {
     const [node] = (await nodesOf(1)) as [Node];
     redis.pause();
     await node.passed(unique('key'), 2 * slice);
@@ -180,14 +182,14 @@ describeUnless(withoutRedis, 'limits shared through Redis', () => {
     });
     let ends = 0;
     node.connections.limits?.client.on('close', () => (ends += 1));
-    // Longer than an answer is waited for.
+    // Longer than the reply timeout.
     await wait(3_500);
     expect(ends).toBe(0);
     await eventually(() => node.isWell && node.told.length > 1);
     expect(node.told).toEqual([expect.stringMatching(/^warn: /), expect.stringMatching(/^info: /)]);
   });
 
-  it('go on after Redis has lost its scripts', async () => {
+  it('keep working after Redis loses its scripts', async () => {
     const [node] = (await nodesOf(1)) as [Node];
     await node.passed(unique('key'), 50);
     await redis.client.script('FLUSH');
@@ -196,11 +198,11 @@ describeUnless(withoutRedis, 'limits shared through Redis', () => {
     await eventually(async () => (await redis.client.get(`limit:key:${key}`)) === '50');
   });
 
-  it('count failures of all nodes, without names in Redis', async () => {
+  it('count failures across nodes without storing names in Redis', async () => {
     const [one, other] = (await nodesOf(2)).map(({ connections }) =>
       new FailureLimits(connections, privateNames(secrets)).of({ name: 'login', failures: 4, windowSeconds: 60 }),
     );
-    if (!one || !other) throw new Error('there are two');
+    if (!one || !other) throw new Error('expected two limits');
     let ada = '';
     let refused: readonly PromiseSettledResult<void>[] = [];
     await eventually(async () => {
@@ -208,7 +210,7 @@ describeUnless(withoutRedis, 'limits shared through Redis', () => {
       const before = sum(nodes.map(({ failed }) => failed));
       for (const limit of [one, one, other, other]) await limit.count(ada);
       refused = await Promise.allSettled([one.refuseExhausted(ada), other.count(ada)]);
-      // As above: without an answer in time each node knows only its own.
+      // As above: after a timeout, each node knows only its own count.
       return sum(nodes.map(({ failed }) => failed)) === before;
     });
     expect(refused).toMatchObject(Array(2).fill({ status: 'rejected', reason: { code: 'rate-limited' } }));
@@ -222,10 +224,12 @@ describeUnless(withoutRedis, 'limits shared through Redis', () => {
 });
 
 describeUnless(withoutRedis, 'a node with Redis', () => {
-  it('limits, is ready, and names Redis, there or not', async () => {
+  it("enforces limits, stays ready and reports Redis's status, whether Redis is up or down", async () => {
     const redis = await RedisServer.start();
     const world = await aWorld({
-      ...{ REDIS_URL: redis.url, RATE_LIMIT_READ: '5', RATE_LIMIT_ADMIN: '100' },
+      REDIS_URL: redis.url,
+      RATE_LIMIT_READ: '5',
+      RATE_LIMIT_ADMIN: '100',
       RATE_LIMIT_ADDRESS: '1000',
     });
     try {

@@ -15,7 +15,7 @@ const quiet = { warn: () => undefined, info: () => undefined } as unknown as Con
   typeof RedisConnections
 >[2];
 
-describeUnless(withoutRedis, 'the store of the mirror', () => {
+describeUnless(withoutRedis, 'MirrorStore', () => {
   let redis: RedisServer;
   const writers: RedisConnections[] = [];
   const stores: MirrorStore[] = [];
@@ -33,13 +33,15 @@ describeUnless(withoutRedis, 'the store of the mirror', () => {
     await redis.close();
   });
 
-  /** Each key as it stood at each index, of which every fourth was a deletion. */
+  /** Builds a key's change at an index. Every fourth index is a deletion. */
   const at = (projectId: string, key: string, index: number): MirrorChange => ({
-    ...{ projectId, key, index },
+    projectId,
+    key,
+    index,
     ...(index % 4 !== 0 && { value: { version: index, content: `{"at":${index}}` } }),
   });
 
-  it('ends with the newest of each key, however three writers come through each other', async () => {
+  it('ends with the latest value of each key, however three writers interleave', async () => {
     await fc.assert(
       fc.asyncProperty(
         fc.array(
@@ -68,9 +70,9 @@ describeUnless(withoutRedis, 'the store of the mirror', () => {
     );
   });
 
-  it('takes nothing of an older generation, and can go back only in a new one', async () => {
+  it('rejects writes from an older generation, and allows a lower index only in a new one', async () => {
     const [store, other] = stores;
-    if (!store || !other) throw new Error('there are three');
+    if (!store || !other) throw new Error('expected three stores');
     const old = await store.claim('cluster', false);
     await store.write(old.generation, [at('p', 'k', 9)]);
     const { generation, index } = await other.claim('cluster', true);
@@ -83,7 +85,7 @@ describeUnless(withoutRedis, 'the store of the mirror', () => {
   });
 });
 
-describeUnless(withoutRedis, 'the mirror of a node', () => {
+describeUnless(withoutRedis, "a node's Redis mirror", () => {
   let redis: RedisServer;
   let world: World;
   let project: TestProject;
@@ -113,13 +115,13 @@ describeUnless(withoutRedis, 'the mirror of a node', () => {
     return body.index !== null && body.behindMs === 0;
   };
 
-  it('holds every value as it was written', async () => {
+  it('stores each value exactly as written', async () => {
     const { key, shown } = await world.aConfigAsWritten(project);
     await eventually(async () => (await held(key))['version'] === '1');
     expect((await held(key))['content']).toBe(shown);
   });
 
-  it('holds what was created, changed and deleted, and tells of each', async () => {
+  it('reflects creates, updates and deletes, and publishes each', async () => {
     const notices: string[] = [];
     const subscriber = new Redis(redis.url);
     subscriber.on('message', (_: string, notice: string) => notices.push(notice));
@@ -141,7 +143,7 @@ describeUnless(withoutRedis, 'the mirror of a node', () => {
     subscriber.disconnect();
   });
 
-  it('holds what a promotion brings to an environment, as long as there is one', async () => {
+  it('includes configs promoted to an environment until the environment is deleted', async () => {
     const { key } = await world.aConfig(project, schema);
     const environments = `/v1/projects/${project.id}/environments`;
     const { id } = (
@@ -163,7 +165,7 @@ describeUnless(withoutRedis, 'the mirror of a node', () => {
     expect(await held(key, id)).toEqual({});
   });
 
-  it('catches up on what happened while Redis was dead, deleted projects too', async () => {
+  it('catches up after a Redis outage, including deleted projects', async () => {
     const other = await world.aProject();
     const [kept, gone, ofOther] = [
       await world.aConfig(project, schema),
@@ -185,7 +187,7 @@ describeUnless(withoutRedis, 'the mirror of a node', () => {
     expect([await held(gone.key), await held(ofOther.key, other.id)]).toEqual([{}, {}]);
   });
 
-  it('is behind as long as Redis has not answered for a change', async () => {
+  it('reports lag until Redis acknowledges a change', async () => {
     const { key } = await world.aConfig(project, schema);
     await eventually(async () => (await held(key))['version'] === '1' && (await isWhole()));
     redis.pause();
@@ -199,14 +201,14 @@ describeUnless(withoutRedis, 'the mirror of a node', () => {
     expect(await held(key)).toMatchObject({ version: '2' });
   });
 
-  it('is written anew when Redis comes back empty', async () => {
+  it('is rewritten when Redis is emptied', async () => {
     const { key } = await world.aConfig(project, schema);
     await eventually(isWhole);
     await redis.client.flushall();
     await eventually(async () => (await held(key))['version'] === '1');
   });
 
-  it('is rebuilt on demand: what others wrote, removed and added in it goes', async () => {
+  it('is rebuilt on demand, undoing external changes', async () => {
     const [altered, removed] = [await world.aConfig(project, schema), await world.aConfig(project, schema)];
     await eventually(async () => (await held(removed.key))['version'] === '1');
     await redis.client.hset(`cfg:${project.id}:${altered.key}`, 'content', '"wrong"');
@@ -221,7 +223,7 @@ describeUnless(withoutRedis, 'the mirror of a node', () => {
     expect(await held('stray')).toEqual({});
   });
 
-  it('is rebuilt though others made something else of its keys', async () => {
+  it('is rebuilt even if its keys were replaced with other types', async () => {
     const { key } = await world.aConfig(project, schema);
     await eventually(async () => (await held(key))['version'] === '1');
     const mirror = async () => (await world.asAdmin('get', '/v1/cluster/mirror').expect(200)).body;
@@ -242,7 +244,7 @@ describeUnless(withoutRedis, 'the mirror of a node', () => {
     await eventually(isWhole);
   });
 
-  it('leaves the mirror of another cluster alone, until it is told to take its place', async () => {
+  it("leaves another cluster's mirror alone until a rebuild is requested", async () => {
     await redis.client.hset('cfg-mirror', 'cluster', 'another');
     await redis.kill();
     await redis.start();

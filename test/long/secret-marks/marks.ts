@@ -1,32 +1,32 @@
 import { randomBytes } from 'node:crypto';
 
-/** How many bytes around a mark are told. */
+/** Bytes of context to report around a match. */
 const around = 60;
 
-/** How bytes write a word: as it is, in hexadecimal, and in Base64, which depends on the place at which it begins. */
+/** Returns a word's encodings: plain, hexadecimal, and Base64 at each of its three alignments. */
 function writingsOf(word: string): readonly Buffer[] {
   const base64 = [0, 1, 2].map((before) => {
     const text = Buffer.from(' '.repeat(before) + word).toString('base64');
-    // The characters at both ends also depend on what is around the word.
+    // Trim the characters at both ends, which depend on the surrounding bytes.
     return text.slice(Math.ceil((before * 8) / 6), Math.floor(((before + word.length) * 8) / 6));
   });
   return [word, Buffer.from(word).toString('hex'), ...base64].map((text) => Buffer.from(text));
 }
 
-/** A word that nobody else uses, in values that are looked for. */
+/** A unique word to plant in values and search for later. */
 export class Mark {
   readonly word = randomBytes(6).toString('hex');
   readonly #writings = writingsOf(this.word);
 
   /**
-   * A value with the word at both ends and in the middle, so that a part of it is found too, and between them characters that JSON
-   * and URLs write otherwise.
+   * Builds a value with the word at both ends and in the middle, so that partial leaks are found too. It includes
+   * characters that JSON and URLs escape.
    */
   value(name: string): string {
     return `${this.word}-${name}"\\ü ${this.word}\n${this.word}`;
   }
 
-  /** What stands where the word is found, once for each way of writing it. */
+  /** Returns the context of the first match for each encoding. */
   foundIn(where: Buffer | string): readonly string[] {
     const bytes = typeof where === 'string' ? Buffer.from(where) : where;
     return this.#writings.flatMap((writing) => {

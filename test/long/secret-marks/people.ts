@@ -6,11 +6,11 @@ import type { PlainAnswer, Sent } from '../../support/plain-request';
 import { send } from '../../support/plain-request';
 
 const operations = allOperations();
-/** Their answers have no end. */
+/** Operations whose response never ends. */
 const endless = /^watch/;
 const json = { 'Content-Type': 'application/json' };
 
-/** Operations that take a value, a content or something with contents. */
+/** Operations that accept a secret value or config content. */
 const taking = ['putSecret', 'createConfig', 'updateConfig', 'validateConfig', 'createChangeset', 'importConfigs'];
 
 interface Told {
@@ -19,7 +19,7 @@ interface Told {
   readonly text: string;
 }
 
-/** Everybody who uses the API as a person does, and everything that they were answered. */
+/** Calls the API as a user and records every response. */
 export class People {
   readonly answers: Told[] = [];
 
@@ -28,7 +28,7 @@ export class People {
     private readonly token: string,
   ) {}
 
-  /** Sends a request, and returns the body of its answer. Fails unless the status is this one. */
+  /** Sends a request and returns the response body. Throws if the status is not the expected one. */
   async ask<Body = Readonly<Record<string, unknown>>>(
     method: string,
     path: string,
@@ -43,12 +43,12 @@ export class People {
     return (/^[[{]/.test(answer.body) ? JSON.parse(answer.body) : answer.body) as Body;
   }
 
-  /** Uses every operation as it should be used, but for those of services, which may see secrets. */
+  /** Calls every operation correctly, except the service routes, which are allowed to return secrets. */
   async useEverything(cast: Cast, usual: Readonly<Record<string, string | number>>): Promise<void> {
     const asked = new Set<string>();
     for (const [name, { call }] of Object.entries(rows)) {
       const operation = operations.find(({ operationId }) => operationId === name.split(' ')[0]);
-      if (!operation) throw new Error(`openapi.yaml knows no operation ${name}`);
+      if (!operation) throw new Error(`openapi.yaml has no operation ${name}`);
       asked.add(operation.operationId);
       if (/^\/v1\/(?:read|watch)\b/.test(operation.path)) continue;
       const { parameters, query = '', body } = await call(cast, 'system admin');
@@ -60,11 +60,14 @@ export class People {
     expect([...asked].sort()).toEqual(operations.map(({ operationId }) => operationId).sort());
   }
 
-  /** Puts the text wherever a confused client could put it. */
+  /** Sends the secret in every place where a confused client could put it. */
   async confuse(secret: string, usual: Readonly<Record<string, string | number>>): Promise<void> {
     for (const operation of operations.filter(({ operationId }) => taking.includes(operationId)))
       for (const { what, ...wrong } of wrongRequests(operation, {
-        ...{ usual, accessToken: this.token, secret, isOfKnownForm: false },
+        usual,
+        accessToken: this.token,
+        secret,
+        isOfKnownForm: false,
       }))
         await this.#send(`${operation.operationId}, ${what}`, wrong);
   }

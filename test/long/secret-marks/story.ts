@@ -9,11 +9,11 @@ export interface Place {
 export interface Story {
   readonly people: People;
   readonly shop: Place;
-  /** Approves what the first person asks for. */
+  /** Approves the first user's change requests. */
   readonly approver: People;
-  /** In values of secrets: only services may see it. */
+  /** Appears in secret values, which only services may see. */
   readonly hidden: Mark;
-  /** Beside them, where everybody sees it. */
+  /** Appears next to them in data that everyone can see. */
   readonly shown: Mark;
 }
 
@@ -21,13 +21,16 @@ const login = {
   type: 'object',
   properties: { password: { type: 'string', maxLength: 500 }, list: { uniqueItems: true } },
 };
-/** Each is broken by every marked value. */
+/** Schemas that every canary value violates. */
 const strict = [
   ...[{ pattern: '^$' }, { enum: ['a'] }, { const: 'a' }, { format: 'date' }, { maxLength: 3 }, { type: 'integer' }],
   ...[{ not: {} }, { minLength: 400 }, { anyOf: [{ const: 1 }, { pattern: '^x' }] }, { $ref: '#/$defs/none' }],
 ];
 
-/** Writes secrets in every way there is, and has all of them refused that can be. Returns the environment. */
+/**
+ * Writes secrets in every supported way, and triggers every possible rejection. Returns the environment that it
+ * creates.
+ */
 export async function writeEverywhere(story: Story): Promise<Place> {
   const { people, shop, hidden, shown } = story;
   const path = `/v1/projects/${shop.id}`;
@@ -49,7 +52,7 @@ export async function writeEverywhere(story: Story): Promise<Place> {
   });
   const config = { key: 'login', schemaId: schema.id, content: content() };
   await people.ask('post', `${path}/configs`, config);
-  // A guess that is right, as docs/guides/secrets.md says.
+  // Validation reveals that the two values are equal, as docs/guides/secrets.md documents.
   await people.ask(
     'put',
     `${path}/configs/login`,
@@ -71,7 +74,7 @@ export async function writeEverywhere(story: Story): Promise<Place> {
     await people.ask('post', `${path}/configs/login/validate`, { content: content() }, 200);
   }
 
-  // Messages shorten the names of places.
+  // Error messages truncate long field names.
   const few = { name: 'few words', content: { additionalProperties: { enum: ['a'] } } };
   const { id: schemaId } = await people.ask('post', '/v1/schemas', few);
   const long = { key: 'long', schemaId, content: { ['n'.repeat(300)]: reference } };
@@ -98,7 +101,7 @@ export async function writeEverywhere(story: Story): Promise<Place> {
   await people.ask('post', `${environment}/promotions`, { dryRun: true });
   await people.ask('post', `${environment}/promotions`, {});
   await approveSome(story, live);
-  // A search does not look into values either.
+  // Search does not look at secret values either.
   expect(await people.ask('get', `/v1/configs?q=${hidden.word}`)).toMatchObject({ items: [] });
   for (const shownPath of [
     `${path}/configs?include=content`,
@@ -109,7 +112,10 @@ export async function writeEverywhere(story: Story): Promise<Place> {
   return live;
 }
 
-/** Changes of a protected project: with an approval, in an emergency, and a new value, which needs neither. */
+/**
+ * Changes a protected project three ways: with an approval, as an emergency, and by rotating a secret, which needs
+ * neither.
+ */
 async function approveSome({ people, approver, hidden, shown }: Story, { id }: Place): Promise<void> {
   const path = `/v1/projects/${id}`;
   await people.ask('put', `${path}/protection`, { approvals: 1 });
@@ -120,6 +126,6 @@ async function approveSome({ people, approver, hidden, shown }: Story, { id }: P
   await approver.ask('post', `/v1/requests/${String(request)}/approve`, { hash });
   await people.ask('post', `/v1/requests/${String(request)}/publish`, { hash });
   await people.ask('put', `${path}/secrets/db`, { value: hidden.value('unapproved') });
-  const urgent = { content: { ...content, urgent: true }, expectedVersion: 2, emergency: 'It burns.' };
+  const urgent = { content: { ...content, urgent: true }, expectedVersion: 2, emergency: 'Login is down.' };
   await people.ask('put', `${path}/configs/login`, urgent);
 }
