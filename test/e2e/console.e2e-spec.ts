@@ -6,7 +6,7 @@ import { runSuites } from '../support/one-node';
 import type { Session, TestProject, World } from '../support/world';
 import { accessTokenMs, unique } from '../support/world';
 
-// One node and one browser for these suites and the tests below.
+// These suites and the tests below share one node and one browser.
 runSuites(join(__dirname, 'console'), { WEBHOOK_ALLOWED_HOSTS: '127.0.0.1' });
 afterAll(closeSharedBrowser);
 
@@ -20,7 +20,7 @@ const rules = {
   },
   required: ['port'],
 };
-/** JavaScript would write both numbers in another way. */
+/** JavaScript would print both numbers differently. */
 const exact = '"id":9223372036854775807,"rate":1.0';
 
 describeConsole('the web console', () => {
@@ -55,10 +55,10 @@ describeConsole('the web console', () => {
     await stranger?.close();
     stranger = undefined;
   });
-  /** Somebody with a browser of their own. */
+  /** A user with a separate browser context. */
   const aStranger = async (): Promise<ConsoleUser> => (stranger = await ConsoleUser.with(browser, world.url));
 
-  it('lets somebody change a port by what they see, and keeps the numbers beside it', async () => {
+  it('edits a port through the form and preserves the neighbouring numbers', async () => {
     const somebody = await aStranger();
     const { page } = somebody;
     await page.clock.install();
@@ -70,32 +70,32 @@ describeConsole('the web console', () => {
     await field(page, 'Port').fill('9090');
     await publish(page, 'The old one is taken.');
     expect(await stored()).toBe(`{${exact},"port":9090,"host":"a"}`);
-    // The way back stays for as long as it leads somewhere.
+    // The undo button stays for as long as it applies.
     await page.clock.fastForward('30:00');
     await page.getByRole('button', { name: 'Undo version 2' }).click();
-    await page.getByText('as it was in version 1').waitFor();
+    await page.getByText('rolled back to version 1').waitFor();
     expect(await stored()).toBe(`{${exact},"port":8080,"host":"a"}`);
     expect(somebody.complaints).toEqual([]);
   });
 
-  it('has one history for the form and the text, and leaves what is not touched as it was', async () => {
+  it('shares one undo history between the form and the JSON editor, and preserves untouched text', async () => {
     const { page } = user;
     await user.open(path);
     await field(page, 'host').fill('b');
     await page.getByRole('tab', { name: 'JSON' }).click();
     const editor = page.getByRole('textbox', { name: `${key} as JSON` });
     expect(await editor.innerText()).toContain('"host": "b"');
-    await page.getByRole('button', { name: 'Undo an edit' }).click();
+    await page.getByRole('button', { name: 'Undo edit' }).click();
     expect(await editor.innerText()).toContain('"host": "a"');
     await page.getByText('No changes').waitFor();
-    await page.getByRole('button', { name: 'Redo an edit' }).click();
+    await page.getByRole('button', { name: 'Redo edit' }).click();
     await page.getByRole('tab', { name: 'Form' }).click();
     expect(await field(page, 'host').inputValue()).toBe('b');
     await publish(page);
     expect(await stored()).toBe(`{${exact},"port":8080,"host":"b"}`);
   });
 
-  it('loses nothing when two tabs change one config', async () => {
+  it('merges when two tabs edit the same config', async () => {
     const { page } = user;
     await user.open(path);
     const other = await user.anotherTab(path);
@@ -105,7 +105,7 @@ describeConsole('the web console', () => {
     await publish(page);
     await other.getByText('Version 2 was published').waitFor();
     expect(await field(other, 'Port').inputValue()).toBe('2222');
-    await other.getByRole('button', { name: 'See the newer version first' }).click();
+    await other.getByRole('button', { name: 'Merge the newer version first' }).click();
     expect(await other.evaluate('document.activeElement?.textContent')).toBe('Merge');
     await other.getByRole('button', { name: 'Merge' }).click();
     await other.getByRole('radio', { name: 'Yours: 2222' }).waitFor();
@@ -118,9 +118,9 @@ describeConsole('the web console', () => {
     expect(user.complaints).toEqual([]);
   });
 
-  it('takes nothing away from somebody who types while others publish and delete the config', async () => {
+  it('keeps the draft while others publish and delete the config', async () => {
     const { page } = user;
-    // What others do before the page follows the project is not told to it.
+    // The page is not notified of changes made before its watch starts.
     const following = () => page.waitForResponse(/\/watch/);
     await Promise.all([following(), user.open(path)]);
     await field(page, 'host').fill('typed');
@@ -141,7 +141,7 @@ describeConsole('the web console', () => {
     await page.getByText('"host": "typed"').waitFor();
   });
 
-  it('keeps what is typed when the login ends, the connection is lost, or the page is loaded again', async () => {
+  it('keeps the draft through session expiry, a lost connection and a reload', async () => {
     const somebody = await aStranger();
     const { page, context } = somebody;
     await page.clock.install();
@@ -150,18 +150,18 @@ describeConsole('the web console', () => {
     await context.clearCookies();
     await page.clock.fastForward(accessTokenMs);
     await field(page, 'Port').fill('1234');
-    await page.getByText('Your login has ended').waitFor();
+    await page.getByText('Your session has expired').waitFor();
     await page.getByLabel('Password', { exact: true }).fill(world.admin.password);
     await page.getByRole('button', { name: 'Sign in' }).click();
-    await page.getByText('Your login has ended').waitFor({ state: 'detached' });
+    await page.getByText('Your session has expired').waitFor({ state: 'detached' });
 
     await context.setOffline(true);
     await page.clock.fastForward('00:10');
-    await page.getByText('This node does not answer').waitFor();
+    await page.getByText('This node is not responding').waitFor();
     await field(page, 'host').fill('typed offline');
     await context.setOffline(false);
     await page.clock.fastForward('00:10');
-    await page.getByText('This node does not answer').waitFor({ state: 'detached' });
+    await page.getByText('This node is not responding').waitFor({ state: 'detached' });
 
     await page.reload();
     expect(await field(page, 'host').inputValue()).toBe('typed offline');
@@ -173,7 +173,7 @@ describeConsole('the web console', () => {
     const somebody = await aStranger();
     const { page } = somebody;
     await somebody.open(path);
-    await page.getByLabel('E-mail').waitFor();
+    await page.getByLabel('Email').waitFor();
     await page.keyboard.type(world.admin.email);
     await page.keyboard.press('Tab');
     await page.keyboard.type(world.admin.password);
@@ -185,22 +185,22 @@ describeConsole('the web console', () => {
     await page.keyboard.type('4321');
     await page.getByRole('button', { name: 'Review', disabled: false }).waitFor();
     await page.keyboard.press('Control+s');
-    await page.getByLabel('Why?').waitFor();
+    await page.getByLabel('Reason', { exact: true }).waitFor();
     await page.keyboard.press('Control+Enter');
     await page.getByText('Version 2 published').waitFor();
     expect(await stored()).toContain('"port":4321');
   });
 
-  it('shows viewers the config and who changed it, and lets them change nothing', async () => {
+  it('shows viewers the config and its author, read-only', async () => {
     await world.asAdmin('post', `/v1/projects/${project.id}/environments`).send({ name: 'staging' }).expect(201);
-    // Later than the environment, which has members of its own.
+    // Added after the environment was created, so not a member of it.
     const viewer: Session = await world.aMember(project, 'viewer');
     const somebody = await aStranger();
     await somebody.signIn(viewer, `/projects/${project.id}/environments`);
-    await somebody.page.getByText('You see no environments').waitFor();
+    await somebody.page.getByText('No environments that you can access').waitFor();
     await somebody.open(path);
     await somebody.page.getByText('Version 1 by admin').waitFor();
-    await somebody.page.getByText('you need the role editor').waitFor();
+    await somebody.page.getByText('Editing requires the editor role').waitFor();
     expect(await field(somebody.page, 'host').isEditable()).toBe(false);
     expect(await somebody.page.getByRole('button', { name: 'Review' }).count()).toBe(0);
     expect(somebody.complaints).toEqual([]);

@@ -14,10 +14,11 @@ import { cpuTime } from './cpu-time';
 import { printTable } from './load-run';
 
 /**
- * What `cg agent` costs at rest: memory, and processor time in an hour, with 1 and 1,000 configs of 400 bytes. It writes one
- * file, and follows a server on loopback that sends the heartbeats of a node. Beside it, Node without a program.
+ * Measures the idle cost of `cg agent`: memory and CPU time per hour, with 1 and 1,000 configs of 400 bytes. The agent
+ * writes one file and watches a loopback server that sends heartbeats like a node. An idle Node.js process is the
+ * baseline.
  *
- *   npm run bench:agent            SECONDS=60 NODE=node
+ * npm run bench:agent            SECONDS=60 NODE=node
  */
 const seconds = Number(process.env['SECONDS'] ?? 60);
 const node = process.env['NODE'] ?? process.execPath;
@@ -25,7 +26,7 @@ const heartbeatMs = 10_000;
 const settleMs = 5_000;
 
 interface AgentFigures {
-  /** All that is in memory, and the part that no other process of Node shares. */
+  /** Total resident memory, and the part that is not shared with other Node.js processes. */
   readonly residentMb: number;
   readonly ownMb: number;
   readonly cpuSecondsPerHour: number;
@@ -82,7 +83,7 @@ async function agentWith(configs: number, folder: string): Promise<AgentFigures>
   ];
   const agent = spawn(node, [join('dist', 'apps', 'cli', 'cg.js'), 'agent', ...options], { stdio: 'ignore' });
   try {
-    await eventually('the file is there', () => existsSync(written));
+    await eventually('the file exists', () => existsSync(written));
     return await figuresOf(agent);
   } finally {
     agent.kill();
@@ -105,12 +106,12 @@ async function main(): Promise<void> {
   writeFileSync(join(folder, 'key'), 'cfg_bench');
   try {
     const all = await Promise.all([agentWith(1, folder), agentWith(1_000, folder), nothing()]);
-    const names = ['1 config', '1,000 configs', 'Node without a program'];
+    const names = ['1 config', '1,000 configs', 'idle Node.js'];
     const rows = all.map(({ residentMb, ownMb, cpuSecondsPerHour }, n) => [
       names[n] ?? '',
       ...[residentMb, ownMb, cpuSecondsPerHour].map((figure) => figure.toFixed(1)),
     ]);
-    printTable(['cg agent', 'MB', 'MB of its own', 'CPU s an hour'], rows);
+    printTable(['cg agent', 'MB', 'private MB', 'CPU s per hour'], rows);
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }

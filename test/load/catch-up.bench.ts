@@ -10,10 +10,10 @@ import type { Position, Timed, Work } from './log-node';
 import { LOG_NODES, runLogNode, startLog, nextMessage } from './log-node';
 
 /**
- * A follower that was away while a million small entries were written, all of which the log still holds: how long it takes
- * until it stands where the leader stands, and what that does to the writes that go on, so many a second.
+ * Measures how long a follower takes to catch up after missing a million small entries that are all still in the log,
+ * and how that affects concurrent writes at a fixed rate.
  *
- *   npm run bench:catch-up
+ * npm run bench:catch-up
  */
 const ENTRIES = Number(process.env.ENTRIES ?? 1_000_000);
 const PER_SECOND = Number(process.env.PER_SECOND ?? 500);
@@ -23,7 +23,7 @@ const print = (line: string): void => void process.stdout.write(`${line} (load a
 const line = ({ rate, p50, p99 }: Timed): string =>
   `${rate.toFixed(0)} writes/s, p50 ${p50.toFixed(2)} ms, p99 ${p99.toFixed(2)} ms`;
 
-/** The log, with children that can end and come back in their places. */
+/** A Raft log whose child processes can be killed and restarted. */
 class Log {
   constructor(
     private readonly directory: string,
@@ -74,18 +74,19 @@ async function run(log: Log, addresses: Readonly<Record<string, string>>): Promi
     log.figures({ measure: { count, inFlight: 1024, bytes: BYTES } satisfies Work });
   await fill(20_000);
   const before = await paced(wait(PACED_MS));
-  print(`All three there: ${line(before)}`);
+  print(`All three up: ${line(before)}`);
   const leader = await log.leader();
   const away = (leader + 1) % LOG_NODES.length;
   await log.kill(away);
   const filled = await fill(ENTRIES);
   print(`${ENTRIES} entries of ${BYTES} bytes written without ${LOG_NODES[away]}: ${filled.rate.toFixed(0)}/s`);
   const alone = await paced(wait(PACED_MS));
-  print(`Two there: ${line(alone)}`);
+  print(`Two up: ${line(alone)}`);
   const behind = (await log.position(leader)).commit;
   const during = await paced(caughtUp(log, { leader, away, addresses, behind }));
   print(
-    `While it caught up: ${line(during)}; p99 ${(during.p99 / before.p99).toFixed(2)} of what it was (target 2.00 and below)`,
+    `During catch-up: ${line(during)}; p99 is ${(during.p99 / before.p99).toFixed(2)} times the baseline ` +
+      '(target: at most 2.00)',
   );
 }
 
@@ -93,7 +94,7 @@ interface Absence {
   readonly leader: number;
   readonly away: number;
   readonly addresses: Readonly<Record<string, string>>;
-  /** What the leader had committed when it came back. */
+  /** The leader's commit index when the follower restarted. */
   readonly behind: number;
 }
 

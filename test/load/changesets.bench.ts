@@ -10,12 +10,11 @@ import { LargeProject } from './large-project';
 import { printTable } from './load-run';
 
 /**
- * How long /health has to wait while a changeset of 200 items is applied: the slowest answer during each of several
- * changesets, on a node that has 10,000 configs. And what they cost beside the same changes made one by one.
- * `npm run bench:changesets [-- runs]`
+ * Measures how long /health stalls while a changeset of 200 items is applied on a node with 10,000 configs, and
+ * compares the CPU cost with the same changes made one by one. `npm run bench:changesets [-- runs]`
  */
 const [runs = '10'] = process.argv.slice(2);
-/** Until the rows are in the database, and the garbage of one run is no longer that of the next. */
+/** Long enough for the rows to reach the database and for one run's garbage to be collected. */
 const pauseMs = 1_000;
 
 async function main(): Promise<void> {
@@ -46,7 +45,7 @@ async function main(): Promise<void> {
     }
     await health.close();
     printTable([`${runs} runs`, 'seconds', 'slowest /health, ms (median)', 'largest'], rows);
-    /** Milliseconds of the processor for 200 changes: of the node, and of its database. */
+    /** CPU milliseconds per 200 changes, for the node and for its database. */
     const costOf = async (work: () => Promise<unknown>): Promise<readonly [number, number]> => {
       const before = cpuTime(node.pid);
       for (let run = 0; run < Number(runs); run++) await work();
@@ -60,7 +59,7 @@ async function main(): Promise<void> {
       together: await costOf(() => project.change(0)),
     };
     printTable(
-      ['200 updates', 'CPU of the node, ms', 'of its database'],
+      ['200 updates', 'node CPU, ms', 'database CPU, ms'],
       Object.entries(costs).map(([name, cost]) => [name, ...cost.map((ms) => ms.toFixed(0))]),
     );
   } finally {

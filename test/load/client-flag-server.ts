@@ -9,7 +9,7 @@ export function contentOf(n: number): string {
   return JSON.stringify({ name: flagOf(n), endpoints, isBeta: n % 2 === 0, note: `the value ${n}`.repeat(5) });
 }
 
-/** Answers with the same values in the format of each library. */
+/** Serves the same values in each library's format. */
 export function flagServer(): RequestListener {
   const all = Array.from({ length: clientConfigs }, (_, n) => ({ key: flagOf(n), text: contentOf(n) }));
   const items = all.map(({ key, text }) => `{"key":"${key}","version":1,"content":${text}}`);

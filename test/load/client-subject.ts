@@ -7,16 +7,16 @@ export type ClientName = 'ours' | 'unleash' | 'launchdarkly' | 'none';
 
 export interface ClientFigures {
   readonly lookUpNs: number;
-  /** From before its code is loaded until the values are there. */
+  /** From before its code is loaded until the values are available. */
   readonly startMs: number;
   readonly startCpuMs: number;
-  /** Memory that came with the client, garbage collected. */
+  /** The memory that the client added, after garbage collection. */
   readonly startedMb: number;
-  /** The same after each value was read once. */
+  /** The same after reading every value once. */
   readonly readMb: number;
 }
 
-/** Gives the value of a key. */
+/** Returns the value of a key. */
 type LookUp = (key: string) => unknown;
 
 interface Ours {
@@ -34,7 +34,7 @@ interface LaunchDarkly {
 }
 
 const [name = '', url = '', folder = ''] = process.argv.slice(2);
-/** Every library is loaded from the same folder, when its turn has come. */
+/** Each library is loaded lazily, from the same folder. */
 const load = createRequire(join(folder, 'package.json'));
 const keys = Array.from({ length: clientConfigs }, (_, n) => flagOf(n));
 
@@ -67,14 +67,14 @@ const clients: Readonly<Record<ClientName, () => Promise<LookUp>>> = {
     const context = { kind: 'user', key: 'bench' };
     return (key) => client.variation(key, context, null);
   },
-  /** One copy of the values, without any library: nothing can cost less. */
+  /** The baseline: one copy of the values, without any library. */
   none: () => {
     const values = new Map<string, unknown>(keys.map((key, n) => [key, JSON.parse(contentOf(n))]));
     return Promise.resolve((key) => values.get(key));
   },
 };
 
-/** Connections that have just ended hold what they brought for some turns of the event loop. */
+/** Connections that just closed hold on to their buffers for a few event loop turns. */
 const settleMs = 300;
 
 async function memoryMb(): Promise<number> {
@@ -84,13 +84,13 @@ async function memoryMb(): Promise<number> {
   return (heapUsed + external) / 1024 ** 2;
 }
 
-/** Of this process alone: others on the machine take their time too. */
+/** CPU time of this process only, so that other load on the machine does not count. */
 function cpuMsSince(before?: NodeJS.CpuUsage): number {
   const { user, system } = process.cpuUsage(before);
   return (user + system) / 1_000;
 }
 
-/** Each key in turn, for about as long as a compiler needs and then for the measurement. */
+/** The CPU time per lookup, over all keys. Called once to warm up the JIT and once to measure. */
 async function nanosecondsOf(lookUp: LookUp, rounds: number): Promise<number> {
   const isAsynchronous = lookUp(keys[0] ?? '') instanceof Promise;
   const before = process.cpuUsage();
@@ -102,7 +102,7 @@ async function nanosecondsOf(lookUp: LookUp, rounds: number): Promise<number> {
 }
 
 async function main(): Promise<void> {
-  // Some clients keep no process alive while they start.
+  // Some clients do not keep the process alive while they start.
   const alive = setInterval(() => undefined, 1_000);
   const before = await memoryMb();
   const [began, cpu] = [performance.now(), process.cpuUsage()];

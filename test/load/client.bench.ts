@@ -10,11 +10,11 @@ import type { ClientFigures, ClientName } from './client-subject';
 import { printTable } from './load-run';
 
 /**
- * What a client library costs the service that has it: a look-up, the start, and the memory for 10,000 values of 400 bytes.
- * The others hold the same values as flags. Each is installed by npm and runs in a process of its own; they take turns. All
- * talk to one server on loopback that answers at once, and send nothing else.
+ * Measures what a client library costs a service: lookup time, startup time, and memory for 10,000 values of 400 bytes.
+ * The competing libraries hold the same values as flags. Each is installed with npm and runs in its own process, in
+ * turn. All use one loopback server that responds immediately, and send nothing else.
  *
- *   npm run bench:client            RUNS=5
+ * npm run bench:client            RUNS=5
  */
 const runs = Number(process.env['RUNS'] ?? 5);
 const others = ['unleash-client@6.12.2', '@launchdarkly/node-server-sdk@9.13.7'];
@@ -25,12 +25,12 @@ const names: Readonly<Record<ClientName, string>> = {
   none: 'the parsed values in a Map',
 };
 
-/** `--install-links`: a copy of the package, as from the registry, and no link into this checkout. */
+/** `--install-links` installs a copy of the package, as from the registry, instead of a link into this checkout. */
 const install = ['install', '--ignore-scripts', '--install-links', '--no-audit', '--no-fund', '--silent', '--prefix'];
 
 async function figuresOf(name: ClientName, url: string, folder: string): Promise<ClientFigures> {
   const child = fork(join(__dirname, 'client-subject.js'), [name, url, folder], { execArgv: ['--expose-gc'] });
-  const exited = once(child, 'exit').then(([code]) => Promise.reject(new Error(`${names[name]} ended with ${code}`)));
+  const exited = once(child, 'exit').then(([code]) => Promise.reject(new Error(`${names[name]} exited with ${code}`)));
   const [figures] = (await Promise.race([once(child, 'message'), exited])) as [ClientFigures];
   exited.catch(() => undefined);
   child.kill();

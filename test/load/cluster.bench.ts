@@ -10,10 +10,10 @@ import { printFigures, quantilesOf } from './load-run';
 import { OurCluster } from './our-cluster';
 
 /**
- * Durable updates through HTTP on three nodes, everything on, beside three members of etcd: the same documents, as many
- * connections that stay open, the same disk, one run, in turn; once at the leader and once spread over the nodes. Then a
- * mixed load as administration pages make it, and what the bare log does.
- * `npm run bench:cluster [-- rounds seconds [words of the loads]]`
+ * Compares durable HTTP updates on three fully enabled nodes with a three-member etcd cluster. Both use the same
+ * documents, number of keep-alive connections and disk, and alternate within one run: once against the leader and once
+ * spread over all nodes. Also measures a mixed admin load and the bare Raft log. `npm run bench:cluster [-- rounds
+ * seconds [load name filters]]`
  */
 const [rounds = '5', seconds = '5', ...words] = process.argv.slice(2);
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
@@ -25,7 +25,7 @@ const names = {
   etcdSpread: 'etcd put, spread over the members',
   mixed: 'mixed admin, a quarter PUT, spread',
 };
-/** V8 goes on compiling what an update runs through for some 40 s under load, on the cores that everybody shares. */
+/** V8 keeps optimizing the update path for about 40 s under load, on the same shared cores. */
 const warmUpRounds = 4;
 type Results = Readonly<Record<string, readonly Figures[]>>;
 
@@ -50,7 +50,7 @@ async function measure(loads: Readonly<Record<string, () => Promise<Figures>>>):
 const medianOf = (all: readonly Figures[]): Figures =>
   [...all].sort((a, b) => a.perSecond - b.perSecond)[Math.floor(all.length / 2)]!;
 
-/** By round, because what else the machine does falls on both loads of a round alike. */
+/** Compares round by round, because background load affects both workloads of a round alike. */
 function printRatio(results: Results, ours: string, other: string): void {
   const [ones, others] = [results[ours], results[other]];
   if (!ones || !others) return;
@@ -73,7 +73,8 @@ function printBareLog(): void {
 async function main(): Promise<void> {
   const directory = mkdtempSync(join(process.env.BENCH_DIR ?? tmpdir(), 'config-guardian-bench-'));
   const etcd = EtcdCluster.isInstalled() ? await EtcdCluster.start(directory) : undefined;
-  if (etcd === undefined) print('etcd is not installed (Debian: apt-get install etcd-server): only our figures.');
+  if (etcd === undefined)
+    print('etcd is not installed (Debian: apt-get install etcd-server), so it is left out of the comparison.');
   const cluster = await OurCluster.start(directory);
   try {
     const target = await prepare(cluster.nodes[0]!, connections);

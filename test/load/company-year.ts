@@ -1,11 +1,11 @@
 import { logIn } from '../support/remote-world';
 
 /**
- * Fills a node with what a company has there after a year: to look at the screens, and to try what is only hard with many
- * things. 12 projects with staging and production, 300 configs in one of them, 15 people, 40 versions of a config, texts in
- * three scripts, and an old address in five projects.
+ * Seeds a node with a year of realistic data, for reviewing the screens and trying what is only hard at scale: 12
+ * projects with staging and production, 300 configs in one of them, 15 users, 40 versions of one config, text in three
+ * scripts, and an outdated hostname in five projects.
  *
- *   npm run fill -- http://127.0.0.1:8080 'password of admin@example.com'
+ * npm run fill -- http://127.0.0.1:8080 'password of admin@example.com'
  */
 const names = [
   ...['Webshop', 'Payments', 'Search', 'Mobile app', 'Warehouse', 'Billing'],
@@ -18,8 +18,8 @@ const people = [
 ] as const;
 const areas = ['cart', 'catalog', 'checkout', 'delivery', 'images', 'login', 'mail', 'prices', 'reviews', 'stock'];
 const reasons = [
-  ...['Customers waited too long.', 'Black Friday', 'The provider asked for it.', 'A try for a week'],
-  ...['決済が遅いため', 'بطلب من فريق الدعم', 'Back to what it was'],
+  ...['Customers waited too long.', 'Black Friday', 'The provider asked for it.', 'One-week experiment'],
+  ...['決済が遅いため', 'بطلب من فريق الدعم', 'Revert the last change'],
 ] as const;
 const oldHost = 'db-old.internal';
 const versions = 40;
@@ -62,7 +62,7 @@ type Ask = <Answer = Made>(method: string, path: string, body: object, who?: str
 const from = <Item>(items: readonly Item[], n: number): Item => items[n % items.length] as Item;
 
 async function aProject(ask: Ask, name: string, n: number): Promise<CompanyProject> {
-  const project = await ask('POST', '/v1/projects', { name, description: `What ${name} needs to run` });
+  const project = await ask('POST', '/v1/projects', { name, description: `Runtime configuration for ${name}` });
   const path = `/v1/projects/${project.id}`;
   for (const [place, email] of people.entries())
     if (n === 0 || (place + n) % 3 === 0)
@@ -89,7 +89,7 @@ interface Held {
   readonly content: ReturnType<typeof contentOf>;
 }
 
-/** Fills the node at this address, as its first administrator. */
+/** Seeds the node at this URL, acting as its first administrator. */
 export async function fillYear(url: string, password: string): Promise<readonly CompanyProject[]> {
   const admin = await logIn(url, 'admin@example.com', password);
   const tokens = new Map<string | undefined, string>([[undefined, admin.accessToken]]);
@@ -104,7 +104,7 @@ export async function fillYear(url: string, password: string): Promise<readonly 
   };
   const own = 'a password of a year';
   for (const name of people) await ask('POST', '/v1/users', { email: `${name}@example.com`, password: own });
-  // Few act, because each login takes a quarter of a second.
+  // Only a few users make changes, because each login takes a quarter of a second.
   const busy = people.slice(0, 4);
   for (const name of busy) tokens.set(name, (await logIn(url, `${name}@example.com`, own)).accessToken);
 
@@ -133,7 +133,7 @@ export async function fillYear(url: string, password: string): Promise<readonly 
       return { ...about, content: { ...content, flags } };
     }),
   );
-  await ask('POST', '/v1/changesets', { title: 'Fast checkout for everybody', note: reasons[1], items }, busy[0]);
+  await ask('POST', '/v1/changesets', { title: 'Enable fast checkout for everyone', note: reasons[1], items }, busy[0]);
   await ask('PUT', `/v1/projects/${payments.production.id}/protection`, { approvals: 1 });
   await change(shop.production, 'checkout', { timeoutMs: 150 }, 0);
   return projects;

@@ -9,11 +9,11 @@ import { printTable } from './load-run';
 import { memoryMb } from './process-memory';
 
 /**
- * What a node takes together with its PostgreSQL: empty, after an import of configs of 400 bytes, and started with them.
- * `npm run bench:configs [-- configs]`
+ * Measures the memory of a node and its PostgreSQL: empty, after importing configs of 400 bytes, and after a restart
+ * with them. `npm run bench:configs [-- configs]`
  */
 const [count = '100000'] = process.argv.slice(2);
-/** What is left of the start or the import has been written by then. */
+/** Long enough for pending writes from the start or the import to finish. */
 const settledMs = 15_000;
 
 async function main(): Promise<void> {
@@ -28,10 +28,10 @@ async function main(): Promise<void> {
     await node.start();
     await noteMemory('empty');
     await LargeProject.on(node.url, Number(count));
-    await noteMemory(`after the import of ${count} configs`);
+    await noteMemory(`after importing ${count} configs`);
     await node.stop();
     await node.start();
-    await noteMemory('started with them');
+    await noteMemory('after a restart');
     printTable(['a node and its PostgreSQL', 'MB'], rows);
   } finally {
     await node.stop();

@@ -10,9 +10,9 @@ import { json, password } from './http-target';
 import { printTable } from './load-run';
 
 /**
- * What the web console weighs, compressed, and what a config of many fields costs the browser. Needs Chromium.
+ * Measures the console's gzipped size and the browser CPU time for a config with many fields. Needs Chromium.
  *
- *   npm run bench:console            FIELDS=500
+ * npm run bench:console            FIELDS=500
  */
 const fields = Number(process.env['FIELDS'] ?? 500);
 const kilobytes = (bytes: number): string => `${Math.round(bytes / 1000)} kB`;
@@ -40,7 +40,7 @@ async function post<T>(url: string, body: object, authorization = ''): Promise<T
   return (await answer.json()) as T;
 }
 
-/** Gives the id of its project. */
+/** Returns the project ID. */
 async function aLargeConfig(url: string): Promise<string> {
   const of = <Value>(pick: (kind: (typeof kinds)[number]) => Value): Record<string, Value> =>
     Object.fromEntries(Array.from({ length: fields }, (_, n) => [`field ${n}`, pick(kinds[n % 4] ?? kinds[0])]));
@@ -53,7 +53,7 @@ async function aLargeConfig(url: string): Promise<string> {
   return projectId;
 }
 
-/** Seconds of processor time that the page has used. */
+/** The CPU seconds that the page has used. */
 async function used(session: CDPSession): Promise<number> {
   const { metrics } = await session.send('Performance.getMetrics');
   return metrics.find(({ name }) => name === 'TaskDuration')?.value ?? 0;
@@ -80,11 +80,11 @@ async function main(): Promise<void> {
     await page.getByLabel('field 0', { exact: true }).pressSequentially('ten digits');
     const typed = await used(session);
     printTable(
-      ['', 'is', 'at most'],
+      ['', 'measured', 'budget'],
       [
         ...sizes(),
-        [`a form of ${fields} fields opens`, `${(opened - before).toFixed(2)} s`, '0.70 s'],
-        ['a key is pressed in it', `${((typed - opened) * 100).toFixed(0)} ms`, ''],
+        [`open a form with ${fields} fields`, `${(opened - before).toFixed(2)} s`, '0.70 s'],
+        ['one keystroke in it', `${((typed - opened) * 100).toFixed(0)} ms`, ''],
       ],
     );
   } finally {

@@ -2,8 +2,8 @@ import { ConfigsService } from '../../apps/server/src/configs/configs.service';
 import type { ConfigAnswer } from '../../apps/server/src/configs/configs.service';
 
 /**
- * The whole server, except that its config update returns a constant: the request takes the same way through Nest,
- * authenticated and with its body, but nothing is validated, decided or stored.
+ * The full server, except that a config update returns a constant. The request still passes through Nest with
+ * authentication and body parsing, but nothing is validated, replicated or stored.
  */
 let constant: ConfigAnswer | undefined;
 

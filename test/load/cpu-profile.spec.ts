@@ -3,7 +3,7 @@ import type { CpuProfile, Frame } from './cpu-profile';
 import { callTree, selfTimes } from './cpu-profile';
 import { flameGraph } from './flame-graph';
 
-/** Of a core, not of the clock: long enough for the sampler to begin, also beside other work. */
+/** CPU time, not wall time: long enough for the sampler to start even on a busy machine. */
 const busyMs = 300;
 let sink = 0;
 
@@ -17,7 +17,7 @@ function caller(): void {
   hard();
 }
 
-/** A real one, of the two above. */
+/** Records a real CPU profile. */
 async function profileOf(run: () => void): Promise<CpuProfile> {
   const session = new Session();
   session.connect();
@@ -38,14 +38,14 @@ function find(frame: Frame, name: string): Frame | undefined {
   return undefined;
 }
 
-/** Of all tests that this process has run, whenever it is due. */
+/** Garbage collection can run at any time, including for earlier tests in this process. */
 const garbage = '(garbage collector)';
 
-describe('what is made of a profile', () => {
+describe('CPU profile analysis', () => {
   let root: Frame;
   beforeAll(async () => (root = callTree(await profileOf(caller))));
 
-  it('is the time of each function, and with what it calls', () => {
+  it("reports each function's self time and total time", () => {
     const [outer, inner] = [find(root, 'caller'), find(root, 'hard')];
     expect(inner).toBeDefined();
     expect(find(outer!, 'hard')).toBe(inner);
@@ -55,13 +55,13 @@ describe('what is made of a profile', () => {
     expect(root.total).toBeGreaterThanOrEqual(outer!.total);
   });
 
-  it('names the function that took most first, with its file and line', () => {
+  it('lists the most expensive function first, with its file and line', () => {
     const [first] = selfTimes(root).filter(({ name }) => name !== garbage);
     expect(first?.name).toMatch(/^hard .*cpu-profile\.spec\.ts:\d+$/);
     expect(selfTimes(root).reduce((sum, { self }) => sum + self, 0)).toBe(root.total);
   });
 
-  it('is drawn on one page that needs nothing else', () => {
+  it('renders a self-contained flame graph', () => {
     const page = flameGraph('a <title>', root, selfTimes(root));
     expect(page).toContain('a &#60;title&#62;');
     expect(page).not.toMatch(/(?:src|href)=/);

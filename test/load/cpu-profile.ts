@@ -1,7 +1,7 @@
 import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** What the inspector writes (Chrome DevTools Protocol, `Profiler.Profile`). */
+/** The inspector's output (Chrome DevTools Protocol, `Profiler.Profile`). */
 export interface CpuProfile {
   readonly nodes: readonly {
     readonly id: number;
@@ -12,7 +12,7 @@ export interface CpuProfile {
   readonly timeDeltas: readonly number[];
 }
 
-/** A function as it was called from where it stands in the tree; microseconds. */
+/** A node in the call tree. Times are in microseconds. */
 export interface Frame {
   readonly name: string;
   self: number;
@@ -25,7 +25,7 @@ export interface SelfTime {
   readonly self: number;
 }
 
-/** The process waited: no work of anybody. */
+/** Pseudo frames that represent no work. */
 const idle = new Set(['(idle)', '(program)', '(root)']);
 
 function nameOf({ functionName, url, lineNumber }: CpuProfile['nodes'][number]['callFrame']): string {
@@ -38,13 +38,13 @@ const frame = (name: string): Frame => ({ name, self: 0, total: 0, children: new
 
 function timesOf({ samples, timeDeltas }: CpuProfile): Map<number, number> {
   const times = new Map<number, number>();
-  // A delta is the time since the sample before: what was seen then ran in it.
+  // A delta is the time since the previous sample, so it is attributed to that sample.
   for (const [place, id] of samples.entries())
     times.set(id, (times.get(id) ?? 0) + Math.max(0, timeDeltas[place + 1] ?? 0));
   return times;
 }
 
-/** The calls as one tree, in which calls of the same function from the same place are one. Without the time of waiting. */
+/** Builds the call tree, merging calls of the same function from the same parent. Idle time is excluded. */
 export function callTree(profile: CpuProfile): Frame {
   const times = timesOf(profile);
   const byId = new Map(profile.nodes.map((node) => [node.id, node]));
@@ -65,7 +65,7 @@ export function callTree(profile: CpuProfile): Frame {
   return root;
 }
 
-/** How long each function was at work itself, the longest first. */
+/** Each function's self time, longest first. */
 export function selfTimes(root: Frame): readonly SelfTime[] {
   const sums = new Map<string, number>();
   const walk = ({ name, self, children }: Frame): void => {

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 
-/** Linux counts CPU time in hundredths of a second, whatever the kernel's own tick is. */
+/** Linux reports CPU time in hundredths of a second, regardless of the kernel's tick rate. */
 const microsecondsPerTick = 10_000;
 
 interface ProcessTime {
@@ -9,8 +9,8 @@ interface ProcessTime {
 }
 
 /**
- * CPU time in microseconds of a process (all its threads) and its descendants. On a shared machine it says more than
- * the wall clock. NaN without /proc.
+ * The CPU time in microseconds of a process (all threads) and of its descendants. On a shared machine it is more
+ * meaningful than wall time. NaN without /proc.
  */
 export function cpuTime(pid: number): { readonly own: number; readonly descendants: number } {
   const processes = readProcesses();
@@ -19,7 +19,7 @@ export function cpuTime(pid: number): { readonly own: number; readonly descendan
   return { own: own * microsecondsPerTick, descendants: descendants * microsecondsPerTick };
 }
 
-/** The processes that this one started, and those that they started. */
+/** All descendants of a process. */
 export const descendantsOf = (pid: number): readonly number[] => descendantsIn(readProcesses(), pid);
 
 const descendantsIn = (processes: ReadonlyMap<number, ProcessTime>, pid: number): readonly number[] =>
@@ -37,11 +37,11 @@ function readProcesses(): Map<number, ProcessTime> {
   for (const name of directory()) {
     if (!/^\d+$/.test(name)) continue;
     const stat = statOf(name);
-    // The name of the program stands in brackets and may hold anything; the numbers follow it.
+    // The command name is in parentheses and may contain anything. The numeric fields follow it.
     const fields = stat?.slice(stat.lastIndexOf(')') + 2).split(' ') ?? [];
     const [parent, user, system, ofDeadUser, ofDeadSystem] = [1, 11, 12, 13, 14].map((place) => Number(fields[place]));
     if (parent === undefined || user === undefined || Number.isNaN(user)) continue;
-    // A database serves each connection with a process of its own: the time of those that ended is kept with their parent.
+    // PostgreSQL forks a process per connection, and the time of exited children is accounted to their parent.
     const dead = (ofDeadUser ?? 0) + (ofDeadSystem ?? 0);
     found.set(Number(name), { parent, ticks: user + (system ?? 0) + dead });
   }
@@ -60,6 +60,6 @@ function statOf(pid: string): string | undefined {
   try {
     return readFileSync(`/proc/${pid}/stat`, 'utf8');
   } catch {
-    return undefined; // ended in between
+    return undefined; // it exited in the meantime
   }
 }

@@ -21,11 +21,14 @@ interface Member {
 export interface EtcdOptions {
   /** One or three. */
   readonly members?: number;
-  /** Serve the old API as well, `/v2/keys`. */
+  /** Also serve the legacy `/v2/keys` API. */
   readonly v2?: boolean;
 }
 
-/** Three members of etcd, or as many as are asked for, on this machine (Debian: `apt-get install etcd-server`), asked through its JSON gateway. */
+/**
+ * A local etcd cluster, three members by default (Debian: `apt-get install etcd-server`), accessed through its JSON
+ * gateway.
+ */
 export class EtcdCluster {
   private constructor(private readonly members: readonly Member[]) {}
 
@@ -65,10 +68,10 @@ export class EtcdCluster {
       const { header, leader } = await status(url);
       if (header.member_id === leader) return url;
     }
-    throw new Error('no member of etcd leads');
+    throw new Error('etcd has no leader');
   }
 
-  /** Each connection puts the documents of the config updates, as they are sent there, to a key of its own. */
+  /** Each connection writes the same documents as the config update load, to its own key. */
   puts(seconds: number, urls: readonly string[]): Promise<Figures> {
     let connection = 0;
     return load({
@@ -121,7 +124,7 @@ function launch(place: Omit<Member, 'process'>, dataDirectory: string, initial: 
   };
   const words = Object.entries(options).map(([option, value]) => `--${option}=${value}`);
   const child = spawn('etcd', words, { stdio: ['ignore', 'ignore', 'inherit'] });
-  // Whatever ends this process, no member outlives it.
+  // No member outlives this process, however it exits.
   process.once('exit', () => child.kill());
   return child;
 }
@@ -138,7 +141,7 @@ async function status(url: string): Promise<Status> {
 
 async function untilServing({ name, url, process: child }: Member): Promise<void> {
   const isServing = async (): Promise<boolean> => {
-    if (child.exitCode !== null) throw new Error(`${name} did not begin to serve`);
+    if (child.exitCode !== null) throw new Error(`${name} exited before it started serving`);
     const told = await status(url).catch(() => undefined);
     return told?.leader !== undefined && told.leader !== '0';
   };

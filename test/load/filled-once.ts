@@ -4,14 +4,14 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Amounts, Filled } from './queries-fill';
 import { fill } from './queries-fill';
 
-/** `Filled` as a file has it. */
+/** `Filled` as stored in a file. */
 interface Kept {
   readonly amounts: Amounts;
   readonly filled: Omit<Filled, 'configsOf'>;
   readonly configsOf: readonly number[];
 }
 
-/** Fills the node whose data is in the directory, unless an earlier run has done so: that takes minutes. */
+/** Seeds the node in this directory unless an earlier run already has, because seeding takes minutes. */
 export async function filledOnce(
   directory: string,
   variables: Readonly<Record<string, string>>,
@@ -21,7 +21,7 @@ export async function filledOnce(
   if (existsSync(file)) {
     const kept = JSON.parse(readFileSync(file, 'utf8')) as Kept;
     if (!isDeepStrictEqual(kept.amounts, amounts))
-      throw new Error(`${directory} was filled with ${JSON.stringify(kept.amounts)}: name another directory`);
+      throw new Error(`${directory} was seeded with ${JSON.stringify(kept.amounts)}: use another directory`);
     return { ...kept.filled, configsOf: (project) => kept.configsOf[project] ?? 0 };
   }
   const { configsOf, ...filled } = await fill(variables, amounts);

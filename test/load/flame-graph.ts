@@ -7,7 +7,7 @@ interface Drawn {
   readonly c?: readonly Drawn[];
 }
 
-/** Thinner than a hair on any screen. */
+/** Frames below this share would be too thin to see. */
 const smallest = 0.0005;
 
 function drawn({ name, total, self, children }: Frame, all: number): Drawn {
@@ -18,7 +18,7 @@ function drawn({ name, total, self, children }: Frame, all: number): Drawn {
 
 const script = `
 const root = JSON.parse(document.getElementById('tree').textContent);
-const graph = document.getElementById('graph'), told = document.getElementById('told');
+const graph = document.getElementById('graph'), caption = document.getElementById('caption');
 const percent = (part) => (100 * part / root.t).toFixed(2) + ' %';
 const color = (name) => {
   const hue = /node_modules|^[^ ]+ (@|[a-z-]+\\/)/.test(name) ? 200 : / (apps|libs)\\//.test(name) ? 30 : / node:/.test(name) ? 100 : 0;
@@ -35,7 +35,7 @@ function draw(top) {
     const box = document.createElement('div');
     box.textContent = frame.n;
     box.style.cssText = 'left:' + left + '%;width:' + width + '%;top:' + depth * 18 + 'px;background:' + color(frame.n);
-    box.title = frame.n + '\\n' + percent(frame.t) + ' with what it calls, ' + percent(frame.s) + ' itself';
+    box.title = frame.n + '\\n' + percent(frame.t) + ' total, ' + percent(frame.s) + ' self';
     box.onclick = () => draw(frame === top ? root : frame);
     graph.append(box);
     let at = left;
@@ -46,7 +46,7 @@ function draw(top) {
     }
   })(top, 0, 100, 0);
   graph.style.height = (deepest + 1) * 18 + 'px';
-  told.textContent = top.n + ': ' + percent(top.t) + '. Click to zoom, and on the topmost to see all.';
+  caption.textContent = top.n + ': ' + percent(top.t) + '. Click a frame to zoom in, or the top frame to zoom out.';
 }
 draw(root);
 `;
@@ -61,7 +61,7 @@ td:first-child { text-align: right; padding-right: 1em; }
 
 const escaped = (text: string): string => text.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
 
-/** One page that needs nothing else: what called what and for how long, and the functions that took most. */
+/** A self-contained HTML page with the flame graph and the most expensive functions. */
 export function flameGraph(title: string, root: Frame, top: readonly SelfTime[]): string {
   const tree = JSON.stringify(drawn(root, root.total)).replaceAll('<', '\\u003c');
   const rows = top.map(
@@ -69,8 +69,8 @@ export function flameGraph(title: string, root: Frame, top: readonly SelfTime[])
   );
   return `<!doctype html>
 <html lang="en"><meta charset="utf-8"><title>${escaped(title)}</title><style>${style}</style>
-<h1>${escaped(title)}</h1><p id="told"></p><div id="graph"></div>
-<h2>Most time of their own</h2><table>${rows.join('\n')}</table>
+<h1>${escaped(title)}</h1><p id="caption"></p><div id="graph"></div>
+<h2>Highest self time</h2><table>${rows.join('\n')}</table>
 <script type="application/json" id="tree">${tree}</script><script>${script}</script></html>
 `;
 }

@@ -22,14 +22,14 @@ import { apiKeyOf, checkedConfig, contextOf } from './queries-fill';
 
 export interface GrowthJob {
   readonly run: () => Promise<unknown>;
-  /** Why its time grows with what the node holds; otherwise it must not. */
+  /** What it scans, if its time is allowed to grow with the node's data. */
   readonly looksAt?: string;
 }
 
 const watchersAtOnce = 20;
 const updatesAtOnce = 500;
 
-/** What a node does besides answering. The last one takes half of the configs away. */
+/** The node's background work. The last job deletes half of the configs. */
 export function growthJobs(node: GrowthNode, filled: Filled, adminId: string): Readonly<Record<string, GrowthJob>> {
   const of = <Part>(type: abstract new (...given: never[]) => Part): Part => node.app.get(type, { strict: false });
   const [consensus, own] = [of(ConsensusService), of(ConsensusNode)];
@@ -49,14 +49,14 @@ export function growthJobs(node: GrowthNode, filled: Filled, adminId: string): R
       },
     },
     ...Object.fromEntries(tasks),
-    'all configs, known, after each change': {
+    'all configs, not modified, after each change': {
       run: async () => {
         await update(1);
         await node.ask(all, { 'if-none-match': `"${consensus.appliedIndex}"` }, true);
       },
     },
-    [`watch: ${watchersAtOnce} start over at once`]: {
-      looksAt: 'each config, which is sent to each of them',
+    [`watch: ${watchersAtOnce} concurrent full syncs`]: {
+      looksAt: 'every config, for each watcher',
       run: () =>
         Promise.all(
           Array.from({ length: watchersAtOnce }, () =>
@@ -64,23 +64,23 @@ export function growthJobs(node: GrowthNode, filled: Filled, adminId: string): R
           ),
         ),
     },
-    'snapshot for another member': {
-      looksAt: 'each row of the state',
+    'snapshot for another node': {
+      looksAt: 'every row of the state',
       run: () => inDirectory((directory) => own.snapshots?.take(directory)),
     },
-    'history for another member': {
-      looksAt: 'each version and audit record',
+    'history for another node': {
+      looksAt: 'every version and audit record',
       run: async () => {
         for (let cursor: string | null | undefined = null; cursor !== undefined;)
           cursor = (await own.snapshots?.history(0, own.appliedIndex, cursor))?.next ?? undefined;
       },
     },
-    'read worker: filled': { looksAt: 'each config, which it gets', run: () => fillWorker(of(ReadFeed)) },
+    'read worker: filled': { looksAt: 'every config, to send it to the worker', run: () => fillWorker(of(ReadFeed)) },
     ...(of(Mirror).status.isOn && {
-      'mirror: written anew': { looksAt: 'each config, which Redis gets', run: () => rebuild(of(Mirror)) },
+      'mirror: rebuild': { looksAt: 'every config, to write it to Redis', run: () => rebuild(of(Mirror)) },
     }),
     'delete the largest project': {
-      looksAt: 'each of its configs, half of all',
+      looksAt: 'every config of the project, half of all',
       run: async () => {
         const [projectId = ''] = filled.projects;
         const environments = Array.from(environmentsOf(consensus.state, projectId), (each) => each.projectId);
@@ -100,7 +100,7 @@ async function inDirectory(work: (directory: string) => Promise<unknown> | undef
   }
 }
 
-/** A worker that takes everything at once. */
+/** Fills a read worker that never applies backpressure. */
 async function fillWorker(feed: ReadFeed): Promise<void> {
   let isFilled = (): void => undefined;
   const filled = new Promise<void>((resolve) => (isFilled = resolve));
@@ -126,9 +126,9 @@ async function rebuild(mirror: Mirror): Promise<void> {
   const { rebuilds } = mirror.status;
   mirror.rebuild();
   const giveUpAt = performance.now() + patienceMs;
-  // This wait is timed, and the growing pauses of `eventually` would add to it.
+  // This wait is being timed, and the backoff in `eventually` would inflate it.
   while (mirror.status.rebuilds === rebuilds || mirror.status.behindMs > 0) {
-    if (performance.now() > giveUpAt) throw new Error(`the mirror is not rebuilt after ${patienceMs / 1000} s`);
+    if (performance.now() > giveUpAt) throw new Error(`the mirror was not rebuilt within ${patienceMs / 1000} s`);
     await wait(5);
   }
 }

@@ -11,7 +11,7 @@ import { password } from './http-target';
 
 type Variables = Readonly<Record<string, string>>;
 
-/** Whatever the leader does again and again registers itself: what is new is here without a word. */
+/** Every periodic leader task registers itself, so new ones are picked up here automatically. */
 const registered: LeaderTask[] = [];
 const register = Object.getOwnPropertyDescriptor(LeaderTasks.prototype, 'register')?.value as LeaderTasks['register'];
 LeaderTasks.prototype.register = function (task) {
@@ -19,7 +19,7 @@ LeaderTasks.prototype.register = function (task) {
   register.call(this, task);
 };
 
-/** A node in this process, so that its background jobs can be called as well as its routes. */
+/** An in-process node, so that its background jobs can be called as well as its routes. */
 export class GrowthNode {
   readonly #agent = new Agent({ keepAlive: true });
   #authorization = '';
@@ -52,7 +52,7 @@ export class GrowthNode {
     this.#authorization = `Bearer ${accessToken}`;
   }
 
-  /** Resolves with the bytes of the answer; of a stream, when the whole state has come. */
+  /** Resolves with the response size in bytes. For a stream, resolves once the full state has arrived. */
   ask(path: string, headers: Readonly<Record<string, string>> = {}, isPublic = false): Promise<number> {
     const credential = isPublic ? {} : { authorization: this.#authorization };
     return new Promise((resolve, reject) => {
@@ -65,7 +65,7 @@ export class GrowthNode {
         answer.on('data', (piece: Buffer) => {
           bytes += piece.length;
           if (!isStream) return;
-          // The end may come in several pieces, and the next frame with it.
+          // The terminator may be split across chunks, and arrive together with the next frame.
           const text = last + piece.toString('latin1');
           last = text.slice(-3);
           if (!text.includes(']}\n\n')) return;

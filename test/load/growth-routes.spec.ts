@@ -15,8 +15,8 @@ const filled = {
   requestId: 'request-0',
 };
 
-describe('the benchmark of growth', () => {
-  it('asks for every GET route of the API document, and tells of one that it does not know', () => {
+describe('the growth benchmark', () => {
+  it('covers every GET route in the OpenAPI document, and reports a missing one', () => {
     const { 'audit: verify': _verify, ...others } = routeCases(filled);
     expect(routesWithoutCase(routeCases(filled))).toEqual([]);
     expect(routesWithoutCase(others)).toEqual(['/v1/audit/verify']);

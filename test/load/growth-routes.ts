@@ -5,27 +5,27 @@ import type { Filled } from './queries-fill';
 import { apiKeyOf, keyOf } from './queries-fill';
 import { queryKinds } from './query-kinds';
 
-/** One kind of request, which may be asked for again and again. */
+/** One kind of request, which can be repeated. */
 export interface RouteCase {
   readonly path: (n: number) => string;
   readonly headers?: Readonly<Record<string, string>>;
-  /** The credential of administration is not sent. */
+  /** Whether to omit the administrator's credentials. */
   readonly isPublic?: boolean;
-  /** It looks at more than it answers: at what, and why that is right. Otherwise its time may grow with the answer alone. */
+  /** What it scans beyond what it returns. If absent, its time may grow only with the response size. */
   readonly looksAt?: string;
 }
 
-/** Those of `queryKinds` that cannot know where the few things that they answer lie. */
+/** The `queryKinds` that have to scan to find their few results. */
 const searches: Readonly<Record<string, string>> = {
-  'configs: q in contents, rare': 'each config until the page is full',
-  'configs: q found once, large project': 'each config of the project',
-  'configs: q found nowhere, large project': 'each config of the project',
-  'configs: q found nowhere, small project': 'each config of the project',
-  'all projects: q found once': 'each config',
-  'all projects: words': 'each config',
+  'configs: q in contents, rare': 'every config until the page is full',
+  'configs: q found once, large project': 'every config of the project',
+  'configs: q found nowhere, large project': 'every config of the project',
+  'configs: q found nowhere, small project': 'every config of the project',
+  'all projects: q found once': 'every config',
+  'all projects: words': 'every config',
 };
 
-/** Every GET route. `filled` is what the node holds. */
+/** A case for every GET route. `filled` describes the node's data. */
 export function routeCases(filled: Filled): Readonly<Record<string, RouteCase>> {
   const [apiKey, project, user] = [apiKeyOf(0), filled.projects[0] ?? '', filled.users[2] ?? ''];
   const inLarge = (n: number): string => keyOf((n * 7_919) % filled.configsOf(0));
@@ -52,14 +52,14 @@ export function routeCases(filled: Filled): Readonly<Record<string, RouteCase>> 
     'watch: start over, one key': open(`/v1/watch?keys=${inLarge(1)}`, { 'last-event-id': '0', 'x-api-key': apiKey }),
     'watch: by a member': { path: () => `/v1/projects/${project}/watch`, headers: { 'last-event-id': '0' } },
     ...Object.fromEntries(lists),
-    'configs: q in all projects, found nowhere': routeAt('/v1/configs?q=found-nowhere', 'each config'),
+    'configs: q in all projects, found nowhere': routeAt('/v1/configs?q=found-nowhere', 'every config'),
     'configs: words in all projects, found nowhere': routeAt(
       '/v1/configs?q=found%20nowhere&match=words',
-      'each config',
+      'every config',
     ),
     'configs: deleted': routeAt(
       `/v1/projects/${project}/configs?deleted=true`,
-      'each deleted config of the project: when that was',
+      'every deleted config of the project, for its deletion time',
     ),
     schema: routeAt('/v1/schemas/schema-7'),
     project: routeAt(`/v1/projects/${project}`),
@@ -69,18 +69,18 @@ export function routeCases(filled: Filled): Readonly<Record<string, RouteCase>> 
     user: routeAt(`/v1/users/${user}`),
     people: routeAt(`/v1/people?ids=${filled.users.slice(0, 100).join()}`),
     me: routeAt('/v1/auth/me'),
-    'my logins': routeAt('/v1/auth/sessions'),
+    sessions: routeAt('/v1/auth/sessions'),
     'tokens of a user': routeAt(`/v1/users/${user}/tokens`),
-    'audit: verify': routeAt('/v1/audit/verify', 'each record: its hash is made again'),
+    'audit: verify': routeAt('/v1/audit/verify', 'every record, to recompute its hash'),
     'export: json': routeAt(`/v1/projects/${project}/export`),
     'export: yaml': routeAt(`/v1/projects/${project}/export?format=yaml`),
     changesets: routeAt('/v1/changesets'),
     changeset: routeAt(`/v1/changesets/${filled.changesetId}`),
-    requests: routeAt('/v1/requests', 'each request that waits: when it was opened'),
+    requests: routeAt('/v1/requests', 'every open change request, for its creation time'),
     'requests of a project': routeAt(`/v1/requests?projectId=${project}`),
     request: routeAt(`/v1/requests/${filled.requestId}`),
     protection: routeAt(`/v1/projects/${project}/protection`),
-    secrets: routeAt(`/v1/projects/${project}/secrets`, 'each config of the project: what it refers to'),
+    secrets: routeAt(`/v1/projects/${project}/secrets`, 'every config of the project, for its references'),
     environments: routeAt(`/v1/projects/${project}/environments`),
     overrides: routeAt(`/v1/projects/${filled.environmentId}/configs/own/overrides`),
     webhooks: routeAt(`/v1/projects/${project}/webhooks`),
@@ -102,13 +102,13 @@ interface ApiDocument {
   readonly paths: Readonly<Record<string, Readonly<Record<string, unknown>>>>;
 }
 
-/** The GET routes of the API document that none of these cases asks for. */
+/** The GET routes in the OpenAPI document that none of these cases covers. */
 export function routesWithoutCase(cases: Readonly<Record<string, RouteCase>>): readonly string[] {
   const text = readFileSync(join(process.cwd(), 'openapi', 'openapi.yaml'), 'utf8');
   const { paths } = parse(text) as ApiDocument;
   const routes = Object.keys(paths).filter((path) => 'get' in (paths[path] ?? {}));
   const patterns = routes.map((path) => ({ path, pattern: new RegExp(`^${path.replaceAll(/\{[^}]+\}/g, '[^/]+')}$`) }));
-  // A path without a place for a name is meant where one with such a place would fit too.
+  // A literal path takes precedence over a parameterized one that also matches.
   const routeOf = (asked: string): string | undefined =>
     patterns.filter(({ pattern }) => pattern.test(asked)).sort((a, b) => places(a.path) - places(b.path))[0]?.path;
   const known = new Set(Object.values(cases).map(({ path }) => routeOf(path(1).replace(/\?.*$/, ''))));

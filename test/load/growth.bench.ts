@@ -19,18 +19,18 @@ import type { Filled } from './queries-fill';
 import { fill } from './queries-fill';
 
 /**
- * What every GET route and every background job costs on a node with 10,000 configs, and on one with ten times as many.
- * `npm run bench:growth [-- fewer more]`
+ * Measures every GET route and background job on a node with 10,000 configs and on one with ten times as many. `npm run
+ * bench:growth [-- fewer more]`
  *
- * The figures are processor time, of the node, its database and the client together: what others do on the machine does
- * not change them. A request may grow with its answer, and with all that the node holds only where `looksAt` says why.
+ * The figures are the combined CPU time of the node, its database and the client, so other load on the machine does not
+ * affect them. A request may grow with its response size, and with the node's data only if its `scans` says why.
  */
 const sizes = [Number(process.argv[2] ?? 10_000), Number(process.argv[3] ?? 100_000)] as const;
-/** The processor's time is counted in hundredths of a second. */
+/** CPU time has a resolution of 10 ms. */
 const enoughMs = 200;
 const leastRuns = 5;
 const mostTimes = 400;
-/** What is not worth a word, and what chance does. */
+/** Differences below these are negligible or noise. */
 const unseenMs = 1;
 const tolerance = 1.6;
 
@@ -49,14 +49,14 @@ function processorMs(): number {
   return (own + descendants) / 1_000;
 }
 
-/** After a start the mirror is written, which would be the time of whatever is measured then. */
+/** The mirror is rebuilt after a start, which would be attributed to whatever is being measured. */
 async function rests(): Promise<boolean> {
   const before = processorMs();
   await wait(1_000);
   return processorMs() - before < 100;
 }
 
-/** Of runs that take long the median: the collector of garbage doubles the time of some. */
+/** Uses the median for slow runs, because garbage collection doubles the time of some. */
 async function costOf(run: (n: number) => Promise<unknown>): Promise<Pick<Cost, 'ms' | 'bytes'>> {
   let [times, bytes] = [0, Number(await run(0))];
   const timeOf = async (runs: number): Promise<number> => {
@@ -68,7 +68,7 @@ async function costOf(run: (n: number) => Promise<unknown>): Promise<Pick<Cost, 
   while (each.length < leastRuns) each.push(await timeOf(1));
   const median = quantilesOf(each)(0.5);
   if (median * leastRuns >= enoughMs) return { ms: median, bytes };
-  // Of shorter ones many are measured together.
+  // Fast runs are measured in batches.
   let [ms, runs] = [0, 0];
   for (let batch = leastRuns; runs < mostTimes && ms < enoughMs; batch *= 2) {
     ms += await timeOf(batch);
@@ -84,7 +84,7 @@ async function measureJobs(costs: Costs, jobs: Readonly<Record<string, GrowthJob
       costs.set(name, { ...(await costOf(run)), bytes: 0, looksAt });
       continue;
     }
-    // What looks at everything takes long enough, and may be done only once.
+    // A full scan takes long enough on its own, and some can run only once.
     const began = processorMs();
     await run();
     costs.set(name, { ms: processorMs() - began, bytes: 0, looksAt });
@@ -95,9 +95,9 @@ async function measure(variables: Readonly<Record<string, string>>, filled: Fill
   const costs: Costs = new Map();
   const began = processorMs();
   const node = await GrowthNode.start(variables);
-  costs.set('boot', { ms: processorMs() - began, bytes: 0, looksAt: 'each row of the state' });
+  costs.set('boot', { ms: processorMs() - began, bytes: 0, looksAt: 'every row of the state' });
   await node.logIn();
-  await eventually('the node rests', rests);
+  await eventually('the node is idle', rests);
   const cases = routeCases(filled);
   const missing = routesWithoutCase(cases);
   if (missing.length > 0) print(`GET routes without a case in test/load/growth-routes.ts: ${missing.join(', ')}`);
@@ -112,7 +112,7 @@ async function measure(variables: Readonly<Record<string, string>>, filled: Fill
   return costs;
 }
 
-/** Autovacuum would do it within minutes, and its time would be that of whatever is measured then. */
+/** Autovacuum would run within minutes, and be attributed to whatever is being measured. */
 async function vacuum(connectionString: string): Promise<void> {
   const database = new Client({ connectionString });
   await database.connect();
@@ -131,7 +131,7 @@ async function costsAt(configs: number, redisUrl: string | undefined): Promise<C
     };
     const began = performance.now();
     const filled = await fill(variables, { configs, revisions: configs * 1.1, logins: configs / 10 });
-    print(`${configs} configs: filled in ${((performance.now() - began) / 1_000).toFixed(0)} s`);
+    print(`${configs} configs: seeded in ${((performance.now() - began) / 1_000).toFixed(0)} s`);
     await vacuum(postgres.connectionUrl);
     return await measure(
       { ...variables, ...(redisUrl !== undefined && { REDIS_URL: redisUrl, REDIS_MIRROR: 'true' }) },
@@ -143,7 +143,7 @@ async function costsAt(configs: number, redisUrl: string | undefined): Promise<C
   }
 }
 
-/** The row of a table, and whether it grows faster than it may. */
+/** Builds a table row, and checks whether the cost grows faster than allowed. */
 function compared(name: string, few: Cost, many: Cost): { readonly cells: string[]; readonly isCliff: boolean } {
   const grown = many.ms / few.ms;
   const data = sizes[1] / sizes[0];
@@ -157,13 +157,13 @@ async function main(): Promise<void> {
   const redis = withoutRedis === undefined ? await RedisServer.start() : undefined;
   try {
     const few = await costsAt(sizes[0], redis?.url);
-    // The second cluster would find the mirror of the first.
+    // Otherwise the second cluster would find the first one's mirror.
     await redis?.client.flushall();
     const many = await costsAt(sizes[1], redis?.url);
     const rows = [...many].map(([name, cost]) => compared(name, few.get(name) ?? cost, cost));
     const titles = sizes.map((size) => `ms at ${size}`);
     printTable(
-      ['route or job', ...titles, 'times', 'its data', 'looks at'],
+      ['route or job', ...titles, 'growth', 'allowed', 'scans'],
       rows.map(({ cells }) => cells),
     );
     print(

@@ -5,7 +5,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
 
 const pauseMs = 2;
-/** After so many answers neither side compiles anything for the next ones. */
+/** After this many responses, both sides are warmed up. */
 const warmAfter = 200;
 
 interface Watched {
@@ -14,8 +14,8 @@ interface Watched {
 }
 
 /**
- * How long answers of /health take, seen from a thread of its own: what a benchmark computes itself keeps none waiting. The
- * time in which the node or this thread wanted a processor and had none does not count: others use the machine too.
+ * Measures /health latency from a separate thread, so that the benchmark's own work does not delay it. Time that the
+ * node or this thread spent waiting for a CPU is subtracted, because the machine is shared.
  */
 export class HealthWatch {
   private constructor(private readonly worker: Worker) {}
@@ -26,7 +26,7 @@ export class HealthWatch {
     return new HealthWatch(worker);
   }
 
-  /** The longest until the work is done, in milliseconds. */
+  /** The longest latency in milliseconds while `work` runs. */
   async during(work: () => Promise<unknown>): Promise<number> {
     this.worker.postMessage('begin');
     await work();
@@ -40,7 +40,7 @@ export class HealthWatch {
   }
 }
 
-/** For how long a thread has waited for a processor, in milliseconds. */
+/** How long a thread has waited for a CPU, in milliseconds. */
 const waitedMs = (thread: string): number =>
   Number(readFileSync(`/proc/${thread}/schedstat`, 'utf8').split(' ')[1]) / 1_000_000;
 

@@ -8,15 +8,15 @@ type Request = autocannon.Request;
 
 export const connections = 64;
 
-/** What is asked of a node, each for so many seconds. */
+/** The HTTP workloads, each running for the given number of seconds. */
 export class HttpLoads {
-  /** Each connection updates a config of its own, the version that it knows to be current. */
+  /** Each connection updates its own config, and tracks that config's current version. */
   readonly #versions = new Array<number>(connections).fill(1);
 
   constructor(
     private readonly target: Target,
     private readonly seconds: number,
-    /** Where the connections go, in turn. */
+    /** The connections are spread over these, round-robin. */
     private readonly urls: readonly string[] = [target.url],
     private readonly pids: readonly number[] = [target.pid],
   ) {}
@@ -25,7 +25,7 @@ export class HttpLoads {
     return load({ url: `${this.target.url}${path}`, pid: this.target.pid, connections, duration: this.seconds });
   }
 
-  /** Of one config on the read API, spread over the nodes as the updates are. */
+  /** Reads one config through the read API, spread over the nodes like the updates. */
   reads(query = ''): Promise<Figures> {
     const path = `/v1/read/${this.target.apiKey}/config-1${query}`;
     const url = this.urls.map((each) => `${each}${path}`);
@@ -36,7 +36,7 @@ export class HttpLoads {
     return this.#perConnection((n) => this.#update(n));
   }
 
-  /** What an administration page asks for; every fourth request is an update. */
+  /** A typical admin UI mix, in which every fourth request is an update. */
   mixed(): Promise<Figures> {
     const { authorization, configs } = this.target;
     const headers = { ...json, authorization };
@@ -55,7 +55,7 @@ export class HttpLoads {
     );
   }
 
-  /** Every connection sends what `next` gives it, one request at a time. */
+  /** Each connection sends the requests that `next` returns, one at a time. */
   async #perConnection(next: (n: number, turn: number) => Request): Promise<Figures> {
     await this.#learnVersions();
     let connection = 0;
@@ -73,7 +73,7 @@ export class HttpLoads {
     });
   }
 
-  /** The run before may have ended with updates under way, whose answers nobody saw. */
+  /** The previous run may have ended with updates in flight, whose responses were never read. */
   async #learnVersions(): Promise<void> {
     const { url, configs, authorization } = this.target;
     const page = await fetch(`${url}${configs}?limit=200`, { headers: { authorization } });
@@ -91,7 +91,8 @@ export class HttpLoads {
       body: JSON.stringify({ content: document(n + expectedVersion), expectedVersion }),
       onResponse: (status, text) => {
         const { version, currentVersion = version } = JSON.parse(text) as { version?: number; currentVersion?: number };
-        // An answer that was lost with the connection of the run before: the version had moved.
+        // A 409 means that the version moved through an update whose response was lost with the previous run's
+        // connection.
         if ((status === 200 || status === 409) && currentVersion !== undefined) this.#versions[n] = currentVersion;
       },
     };

@@ -9,7 +9,7 @@ export const document = (seed: number) => ({
   })),
   flags: { beta: seed % 2 === 0, region: 'eu-west-1', retries: seed % 7 },
 });
-/** Of these documents. */
+/** The schema for `document`. */
 export const schema = {
   type: 'object',
   required: ['name', 'endpoints'],
@@ -31,7 +31,7 @@ export const schema = {
   },
 };
 
-/** A node with a project of one config for each connection. */
+/** A node with a project that has one config per connection. */
 export interface Target {
   readonly url: string;
   readonly pid: number;
@@ -47,8 +47,8 @@ async function call<T>(url: string, method: string, body: unknown, authorization
 }
 
 /**
- * `more`: documents by their keys, beside as many of the usual ones as are to be held. `secrets`: values by the names with which
- * these refer to them.
+ * Creates `configCount` standard configs, plus `extraConfigs` (contents by key) and the `secrets` (values by name) that
+ * they reference.
  */
 export async function prepare(
   { url, pid }: Pick<Target, 'url' | 'pid'>,

@@ -9,14 +9,14 @@ import { load, printFigures, quantilesOf } from './load-run';
 import { answerOf, rawServer } from './raw';
 
 /**
- * The node over HTTP, everything on: authentication, validation, sync, persistence, logs. One run, alternating; what
- * the same Nest stack does that answers a constant, and raw node:http, are what the figures are held against.
- * `npm run bench:http [-- rounds seconds [words of the loads]]`
+ * Benchmarks a node over HTTP with everything enabled: authentication, validation, fsync, persistence and logging. The
+ * baselines are the same Nest stack returning a constant, and raw node:http. All loads are interleaved in one run. `npm
+ * run bench:http [-- rounds seconds [name filters]]`
  */
 const [rounds = '10', seconds = '3', ...words] = process.argv.slice(2);
 
 const updated = 'config update (PUT)';
-const constant = 'the same PUT, a constant';
+const constant = 'same PUT, constant response';
 const bareConstant = 'constant (GET /health)';
 const read = 'read by API key';
 const raw = 'raw node:http, same bytes';
@@ -41,8 +41,8 @@ async function measure(loads: Readonly<Record<string, () => Promise<Figures>>>):
 }
 
 /**
- * The median over the rounds, because what else the machine does falls on both loads of a round alike. By what was
- * answered in a second, and by the CPU time of the server's process.
+ * Prints the ratio by throughput and by server CPU time. Takes the median of the per-round ratios, because background
+ * load affects both sides of a round equally.
  */
 function printRatio(results: Rounds, a: string, b: string): void {
   const [ones, others] = [results[a], results[b]];

@@ -10,10 +10,9 @@ import { SchemaChecks } from '../../apps/server/src/schemas/schema-checks';
 import { SchemaValidator } from '../../apps/server/src/schemas/validation/schema-validator';
 
 /*
- * How long the impact of a schema takes that very many configs use, on the main thread and through the worker threads
- * with either engine, and how long it holds the event loop up at a time.
- *
- *   npm run bench:impact [-- configs]
+ * Measures the impact analysis of a schema that many configs use: its duration and its longest event loop block, on the
+ * main thread and in worker threads with each engine.
+ * npm run bench:impact [-- configs]
  */
 const configs = Number(process.argv[2] ?? 100_000);
 
@@ -70,14 +69,14 @@ async function main(): Promise<void> {
     const context = aContext('root', { ifMatch: '*' });
     const outcome = update
       ? `now version ${(await changes.update('popular', { content }, {}, context)).version}`
-      : `${(await changes.impact('popular', content, context)).breaks.length} breaks named`;
+      : `${(await changes.impact('popular', content, context)).breaks.length} invalid configs listed`;
     const seconds = (performance.now() - start) / 1000;
-    // What has held the loop up last shows in the turn after it.
+    // A final event loop block only shows up on the next tick.
     await setTimeout(5);
     clearInterval(watch);
     const rate = Math.round(configs / seconds).toLocaleString('en');
     process.stdout.write(
-      `${name.padEnd(44)}${seconds.toFixed(2).padStart(7)} s  ${rate.padStart(8)} configs/s  longest turn ${longest.toFixed(0).padStart(4)} ms  ${outcome}\n`,
+      `${name.padEnd(44)}${seconds.toFixed(2).padStart(7)} s  ${rate.padStart(8)} configs/s  longest block ${longest.toFixed(0).padStart(4)} ms  ${outcome}\n`,
     );
   }
   await validator.close();

@@ -11,7 +11,7 @@ interface Listed {
   readonly version: number;
 }
 
-/** A project with many configs, and what is done with many of them at once. */
+/** A project with many configs, and bulk operations on them. */
 export class LargeProject {
   readonly #headers: Readonly<Record<string, string>>;
   #path = '';
@@ -24,7 +24,7 @@ export class LargeProject {
     this.#headers = { authorization: `Bearer ${token}` };
   }
 
-  /** Without a project yet. */
+  /** Logs in without creating a project. */
   static async logIn(url: string): Promise<LargeProject> {
     const credentials = JSON.stringify({ email: 'admin@example.com', password });
     const headers = { 'content-type': 'application/json' };
@@ -66,19 +66,19 @@ export class LargeProject {
     return this.ask(`${this.#path}/restore`, '{}');
   }
 
-  /** Returns the promotion of all configs to a new environment. */
+  /** Creates an environment and returns a function that promotes all configs to it. */
   async promotion(how: object): Promise<() => Promise<string>> {
     const { id } = JSON.parse(await this.ask(`${this.#path}/environments`, '{"name":"production"}')) as Made;
     return () => this.ask(`/v1/projects/${id}/promotions`, JSON.stringify(how));
   }
 
-  /** Changes the schema of all configs, which are checked against it. */
+  /** Updates the schema that all configs use, which revalidates them. */
   async changeSchema(): Promise<string> {
     const changed = { content: { ...schema, title: 'new' }, expectedVersion: 1 };
     return this.ask(await this.#schema(), JSON.stringify(changed), 'PUT');
   }
 
-  /** Rejects if the content is too large, and resolves if it only does not fit the schema. */
+  /** Rejects if the content is too large. Resolves if it merely fails validation. */
   async validate(content: string): Promise<string> {
     return this.ask(`${await this.#schema()}/validate`, `{"content":${content}}`);
   }
@@ -88,7 +88,7 @@ export class LargeProject {
     return `/v1/schemas/${items[0]?.id}`;
   }
 
-  /** Changes the first 200 configs together, each to a new document that is so many characters longer. */
+  /** Updates the first 200 configs in one changeset, padding each with `padding` characters. */
   async change(more: number): Promise<string> {
     const items = (await this.#changes(more)).map((change) => ({ ...change, operation: 'update' }));
     return this.ask('/v1/changesets', JSON.stringify({ title: 'Many', items }));
@@ -101,7 +101,7 @@ export class LargeProject {
     await fetch(`${this.url}/v1/read/${this.#apiKey}/${key}`).then((answer) => answer.text());
   }
 
-  /** The same one after the other. */
+  /** Like `change`, with one request per config. */
   async changeOneByOne(more: number): Promise<void> {
     for (const { key, content, expectedVersion } of await this.#changes(more))
       await this.ask(`${this.#path}/configs/${key}`, JSON.stringify({ content, expectedVersion }), 'PUT');

@@ -8,24 +8,24 @@ export interface Figures {
   readonly p99: number;
   readonly errors: number;
   readonly refused: number;
-  /** Microseconds of CPU for each request: of the server's process, and of the processes that it started (its database). */
+  /** CPU microseconds per request: `cpu` for the server process, `databaseCpu` for its child processes. */
   readonly cpu: number;
   readonly databaseCpu: number;
 }
 
 export interface LoadOptions extends Omit<autocannon.Options, 'url'> {
-  /** Of several each connection takes the next. */
+  /** With several URLs, connections are assigned round-robin. */
   readonly url: string | readonly string[];
-  /** The process of the server, or those of all its nodes. */
+  /** The PID of the server, or of every node in the cluster. */
   readonly pid: number | readonly number[];
 }
 
-/** Runs one load and gives its figures; milliseconds, quantiles over the whole run. */
+/** Runs one load and returns its results. Latencies are in milliseconds, with quantiles over the whole run. */
 export async function load({ pid, url, ...options }: LoadOptions): Promise<Figures> {
   const latencies: number[] = [];
   const before = cpuOf([pid].flat());
   const result = await new Promise<autocannon.Result>((resolve, reject) => {
-    // Its types do not know that it takes several.
+    // autocannon accepts several URLs, but its types do not say so.
     const urls = url as string;
     const instance = autocannon({ connections: 64, duration: 10, ...options, url: urls }, (error: unknown, done) =>
       error ? reject(error as Error) : resolve(done),
@@ -77,7 +77,7 @@ export function printFigures(rows: Readonly<Record<string, Figures>>): void {
   );
 }
 
-/** The first column to the left, the others to the right. */
+/** Left-aligns the first column and right-aligns the rest. */
 export function printTable(head: readonly string[], rows: readonly (readonly string[])[]): void {
   const widths = head.map((title, column) => Math.max(title.length, ...rows.map((row) => row[column]?.length ?? 0)));
   for (const row of [head, ...rows]) {

@@ -7,17 +7,17 @@ import { configuration, memberId } from '@config-guardian/raft';
 import type { CommittedEntry, PeerIdentity, RaftLog, RaftLogOptions } from '../../libs/raft-node/src';
 import { openRaftLog, TcpTransport } from '../../libs/raft-node/src';
 
-/** A member of the bare log in a process of its own: no state machine, no database, no HTTP. */
+/** Runs a bare Raft log node in its own process, without a state machine, database or HTTP. */
 export const LOG_NODES = ['n1', 'n2', 'n3'];
 
-/** So many proposals, so many of them at once. */
+/** The number of proposals, their concurrency and their size. */
 export interface Work {
   readonly count: number;
   readonly inFlight: number;
   readonly bytes: number;
 }
 
-/** Milliseconds. */
+/** Latencies are in milliseconds. */
 export interface Timed {
   readonly rate: number;
   readonly p50: number;
@@ -34,7 +34,7 @@ export interface Position {
   readonly commit: number;
 }
 
-/** What a node is asked; only the leader takes work. Anything else it is sent are the addresses of all. */
+/** A command for a node. Only the leader runs workloads. Any other message is the map of peer addresses. */
 type NodeCommand =
   | { readonly measure: Work }
   | { readonly pace: number }
@@ -70,7 +70,7 @@ function timed(latencies: Float64Array, ms: number): Timed {
   return { rate: (latencies.length / ms) * 1000, p50: at(0.5), p99: at(0.99) };
 }
 
-/** Proposes so many a second, whatever becomes of the ones before, until it is ended. */
+/** Proposes at a fixed rate without waiting for earlier proposals, until the returned function is called. */
 function pacing(subject: Subject, perSecond: number): () => Promise<Timed> {
   const data = Buffer.alloc(256, 'x');
   const latencies: number[] = [];
@@ -117,7 +117,7 @@ async function openNode(
   return { log, transport };
 }
 
-/** Tells its address, gets those of the others, and does what it is asked to when it leads. */
+/** Reports the node's address, receives the peers' addresses, and runs workloads while the node is the leader. */
 export async function runLogNode(
   nodeId: string,
   directory: string,
@@ -160,7 +160,7 @@ export async function runLogNode(
   tell({ address: transport.address });
 }
 
-/** What the first of these processes to speak of it tells. */
+/** Resolves with the first message from any of these processes that has this field. */
 export async function nextMessage<Name extends keyof NodeMessage>(
   children: readonly ChildProcess[],
   name: Name,
@@ -178,7 +178,9 @@ export async function nextMessage<Name extends keyof NodeMessage>(
   });
 }
 
-/** Starts the nodes with `script`, which calls `runLogNode` when its words are `node`, the id and the directory. */
+/**
+ * Starts the nodes with `script`, which must call `runLogNode` when its arguments are `node`, the ID and the directory.
+ */
 export async function startLog(
   script: string,
   directory: string,

@@ -8,7 +8,7 @@ import { printTable } from './load-run';
 import { OurCluster } from './our-cluster';
 
 /**
- * What three nodes come to hold under updates: the resident memory of each process, its garbage collected before each look.
+ * Measures the resident memory of three nodes under sustained updates, forcing garbage collection before each sample.
  * `npm run bench:memory [-- steps seconds]`
  */
 const [steps = '12', seconds = '20'] = process.argv.slice(2);

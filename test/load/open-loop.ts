@@ -6,12 +6,12 @@ import { quantilesOf } from './load-run';
 import type { ReadFigures, ReadLoad } from './read-load';
 import { cpuOf } from './read-load';
 
-/** Nothing of an answer is counted before the run is warm. */
+/** Responses during the warm-up are not counted. */
 const warmUpMs = 1_000;
-/** How long what was sent may take to be answered when nothing more is sent. */
+/** How long to wait for outstanding responses after the last request is sent. */
 const patienceMs = 10_000;
 
-/** One request at a time over a connection that stays open; knows of HTTP what it takes to see the end of an answer. */
+/** Sends one request at a time over a keep-alive connection. Parses just enough HTTP to find the end of a response. */
 class Caller {
   #head = '';
   #missing = 0;
@@ -51,16 +51,16 @@ class Caller {
       this.#missing = length - (this.#head.length - end - 4);
       this.#head = '';
     } else this.#missing -= chunk.length;
-    // Another length than the head told, or none: the next answer could not be found.
+    // Content-Length is wrong or missing, so the start of the next response cannot be found.
     if (!(this.#missing >= 0)) this.isGood = false;
     if (this.#missing === 0 || !this.isGood) this.onAnswer(this);
   }
 }
 
 /**
- * Sends a fixed number of requests a second, whether or not the earlier ones were answered. Latency counts from when a
- * request was due, including the wait for a connection or this process. So a server that pauses shows it in all
- * requests of that time, not only in the few it was answering (coordinated omission).
+ * Sends requests at a fixed rate, whether or not earlier ones have completed. Latency is measured from when a request
+ * was due, including any wait for a connection or for this process. This avoids coordinated omission: a server pause
+ * shows up in every request due during it, not only in those in flight.
  */
 export async function openLoop(
   { url, pids }: ReadLoad,

@@ -7,11 +7,11 @@ import { password } from './http-target';
 const usual = { ADMIN_PASSWORD: password, ACCESS_TOKEN_TTL: '1d', LOG_LEVEL: process.env.LOG_LEVEL ?? 'info' };
 const names = ['node-1', 'node-2', 'node-3'];
 
-/** Three nodes as an operator runs them, with direct connections. */
+/** A three-node cluster as an operator would run it, with direct connections. */
 export class OurCluster {
   private constructor(readonly nodes: readonly NodeProcess[]) {}
 
-  /** Each with its own data and its own embedded PostgreSQL. */
+  /** Starts Raft nodes, each with its own data directory and embedded PostgreSQL. */
   static async start(directory: string, variables: Readonly<Record<string, string>> = {}): Promise<OurCluster> {
     const places = await Promise.all(names.map(async (id) => ({ id, raft: `127.0.0.1:${await freePort()}` })));
     const peers = places.map(({ id, raft }) => `${id}=${raft}`).join();
@@ -25,7 +25,7 @@ export class OurCluster {
     );
   }
 
-  /** They share a database, which has their log too. */
+  /** Starts nodes that share one database, which also stores the log. */
   static share(databaseUrl: string, directory: string): Promise<OurCluster> {
     const shared = {
       CONSENSUS: 'database',
@@ -74,7 +74,7 @@ export class OurCluster {
       const { role } = (await answer.json()) as { role: string };
       if (role === 'leader') return node;
     }
-    throw new Error('none of the nodes leads');
+    throw new Error('the cluster has no leader');
   }
 
   async stop(): Promise<void> {

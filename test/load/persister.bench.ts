@@ -9,8 +9,9 @@ import { runMigrations } from '../../apps/server/src/database/run-migrations';
 import { allEntities, aRowRegistry, changeEntry } from '../support/state-rows';
 
 /**
- * How fast config updates reach PostgreSQL: configs, config_revisions, audit_records, command_outcomes and raft_meta for
- * each. DATABASE_URL must name an empty database. Applying is not timed, writing is.
+ * Measures how fast config updates are persisted to PostgreSQL. Each one writes to configs, config_revisions,
+ * audit_records, command_outcomes and raft_meta. DATABASE_URL must point to an empty database. Only the writes are
+ * timed, not `apply`.
  */
 const identity = { clusterId: 'bench', nodeId: 'bench', incarnation: 'bench' };
 const stampOf = (at: string) => ({ createdAt: at, createdBy: 'user', updatedAt: at, updatedBy: 'user' });
@@ -19,7 +20,7 @@ const configsHeld = Number(process.env.CONFIGS ?? 10_000);
 const updates = Number(process.env.UPDATES ?? 40_000);
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
 
-/** About 400 bytes of JSON whose words differ from one version to the next. */
+/** Returns about 400 bytes of JSON that differs between versions. */
 function content(seed: number): string {
   const word = (n: number): string => ((seed * 2_654_435_761 + n * 40_503) >>> 0).toString(36);
   const members = Array.from({ length: 14 }, (_, n) => [`setting${n}`, `${word(n)}-${word(n + 99)}`]);
@@ -82,7 +83,7 @@ class Bench {
     });
   }
 
-  /** In steps of `step` entries, as the log hands them over. */
+  /** Applies the changes in batches of `step` entries, as the log delivers them. */
   apply(changes: readonly Parameters<typeof changeEntry>[1][], step: number): void {
     for (let from = 0; from < changes.length; from += step) {
       const start = this.machine.position.index + 1;
@@ -155,7 +156,7 @@ async function main(): Promise<void> {
     64,
   );
   const rate = await timed('config updates', updates, () => persister.waitForFlush(machine.position.index));
-  print(`rows written: ${Math.round(rate * 4)} rows/s in 4 tables, raft_meta beside`);
+  print(`rows written: ${Math.round(rate * 4)} rows/s in 4 tables, plus raft_meta`);
   await persister.stop();
 
   const last = machine.position.index;

@@ -11,16 +11,16 @@ import { printTable } from './load-run';
 import { memoryMb } from './process-memory';
 
 /**
- * What a node takes in a pod of the chart: updates and streams for minutes, with the heap that Node allows itself there.
- * `npm run bench:pod [-- updates streams]`, with Node 24, which the image has.
+ * Measures a node's memory under minutes of updates and streams, with the heap limits that Node uses in a pod of the
+ * Helm chart. Run it with Node 24, as in the image: `npm run bench:pod [-- updates streams]`
  */
 const [wanted = '130000', streams = '50'] = process.argv.slice(2);
 
-/** What Node 24 takes in a container of 1 GiB: half of it for what is old, and 48 MiB for what is new. */
+/** Node 24's defaults in a 1 GiB container: 512 MiB for the old generation and 48 MiB for the young generation. */
 const heapOfAPod = '--max-old-space-size=512 --max-semi-space-size=16';
 const stepSeconds = 10;
 
-/** What all streams are read into. */
+/** The read buffer shared by all streams. */
 const received = Buffer.alloc(64 * 1024);
 
 function stream(url: string, apiKey: string): Socket {
@@ -69,9 +69,9 @@ async function main(): Promise<void> {
       const seconds = ((performance.now() - began) / 1000).toFixed(0);
       rows.push([updates.toFixed(0), seconds, ...(await held(node))]);
     }
-    printTable(['updates', 'after s', 'process, MiB', 'heap', 'heap in use', 'outside of it'], rows);
+    printTable(['updates', 'elapsed, s', 'process, MiB', 'heap', 'heap in use', 'external'], rows);
     const [own, all] = [peakMb(node.pid), memoryMb([node.pid]).toFixed(0)];
-    process.stdout.write(`At most ${own} MiB, and ${all} MiB with its PostgreSQL, on Node ${process.versions.node}.\n`);
+    process.stdout.write(`Peak: ${own} MiB. With PostgreSQL: ${all} MiB. Node ${process.versions.node}.\n`);
     for (const socket of open) socket.destroy();
   } finally {
     await node.stop();

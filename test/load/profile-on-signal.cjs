@@ -1,4 +1,4 @@
-// The first SIGUSR2 begins a CPU profile, the second writes it to PROFILE_FILE: the start of the node is not in it.
+// The first SIGUSR2 starts a CPU profile and the second writes it to PROFILE_FILE, so the profile excludes startup.
 const { Session } = require('node:inspector');
 const { renameSync, writeFileSync } = require('node:fs');
 
@@ -17,7 +17,7 @@ process.on('SIGUSR2', () => {
   }
   session.post('Profiler.stop', (error, result) => {
     writeFileSync(`${file}.part`, JSON.stringify(error ? { error: error.message } : result.profile));
-    // Whoever waits for it finds it whole.
+    // Rename, so that the reader never sees a partial file.
     renameSync(`${file}.part`, file);
   });
 });

@@ -14,8 +14,8 @@ import { printTable } from './load-run';
 import { closedLoop } from './read-load';
 
 /**
- * Where a node's time goes under a load: a flame graph that opens in any browser, and the functions that took most.
- * `npm run profile [-- --load read|local|update|mixed --seconds 10 --out directory]`
+ * Profiles a node under load. Writes an HTML flame graph and prints the functions with the most self time. `npm run
+ * profile [-- --load read|local|update|mixed --seconds 10 --out directory]`
  */
 const { values: options } = parseArgs({
   options: {
@@ -67,22 +67,22 @@ async function main(): Promise<void> {
     await node.start();
     const loads = loadsOf(await prepare(node, connections));
     const run = loads[options.load];
-    if (!run) throw new Error(`--load takes one of ${Object.keys(loads).join()}`);
-    await run(3); // compiled by the time that it is looked at
+    if (!run) throw new Error(`--load must be one of ${Object.keys(loads).join()}`);
+    await run(3); // JIT warm-up
     let perSecond = 0;
     const profile = await profileOf(node.pid, file, async () => ({ perSecond } = await run(seconds)));
     const root = callTree(profile);
     const most = selfTimes(root).slice(0, shown);
-    const title = `Config Guardian, ${options.load}: ${perSecond.toFixed(0)} a second, ${(root.total / 1e6).toFixed(1)} s at work`;
+    const title = `Config Guardian, ${options.load}: ${perSecond.toFixed(0)} requests/s, ${(root.total / 1e6).toFixed(1)} s busy`;
     const page = join(out, `${options.load}.html`);
     writeFileSync(page, flameGraph(title, root, most));
     process.stdout.write(`${title}\n`);
     const share = (self: number): string => `${((100 * self) / root.total).toFixed(2)} %`;
     printTable(
-      ['function', 'of its own'],
+      ['function', 'self time'],
       most.map(({ name, self }) => [name, share(self)]),
     );
-    process.stdout.write(`Flame graph: ${page}\nFor Chrome's developer tools: ${file}\n`);
+    process.stdout.write(`Flame graph: ${page}\nProfile for Chrome DevTools: ${file}\n`);
   } finally {
     await node.stop();
     rmSync(directory, { recursive: true, force: true });

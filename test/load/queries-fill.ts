@@ -25,46 +25,49 @@ import { eventually } from '../support/eventually';
 export interface Amounts {
   readonly configs: number;
   readonly revisions: number;
-  /** They share the configs evenly. */
+  /** Configs are spread evenly across the schemas. */
   readonly schemas?: number;
-  /** Of the users in turn. */
+  /** Sessions, assigned to users round-robin. */
   readonly logins?: number;
 }
 
-/** What there is to ask for. The first project holds half of all configs, the others share the rest. */
+/** Describes the seeded data. The first project has half of all configs, and the others share the rest. */
 export interface Filled {
   readonly projects: readonly string[];
   readonly users: readonly string[];
   readonly configsOf: (project: number) => number;
-  /** Of the config that has most: a tenth of all revisions, where there are so many changes. */
+  /**
+   * The latest version of the most frequently changed config, which gets a tenth of all revisions if there are enough
+   * updates.
+   */
   readonly deepVersion: number;
   readonly firstAt: string;
   readonly lastAt: string;
   readonly lastIndex: number;
-  /** Of the first project; it is told of nothing that happens here. */
+  /** A webhook of the first project. It subscribes to no event that occurs here. */
   readonly webhookId: string;
   readonly deliveryId: string;
-  /** Of the first project, with the config `own`. */
+  /** An environment of the first project, with the config `own`. */
   readonly environmentId: string;
-  /** One of a single config. */
+  /** A changeset that creates configs. */
   readonly changesetId: string;
-  /** One that waits. */
+  /** An open change request. */
   readonly requestId: string;
 }
 
 const smallProjects = 49;
 const usersHeld = 2_000;
-/** Commands under way at once; the log takes a few thousand before it refuses more. */
+/** Commands in flight. The log accepts a few thousand before it rejects more. */
 const underWay = 2_048;
-/** The database is slower than the rest, and a node whose database lies too far behind takes no more. */
+/** Persistence is the bottleneck, and a node rejects writes when its database lags too far behind. */
 const mostBehind = 4_096;
 
 export const keyOf = (n: number): string => `service-${n % 97}.area-${n % 13}.config-${String(n).padStart(6, '0')}`;
 
-/** Of a project by its place. */
+/** Returns the API key of the project at this index. */
 export const apiKeyOf = (project: number): string => `cfg_${String(project).padStart(43, '0')}`;
 
-/** About 400 bytes; one config in a thousand speaks of a needle. */
+/** Returns about 400 bytes of JSON. One config in a thousand contains the word "needle". */
 export function contentOf(n: number, version: number): string {
   const word = (seed: number): string => ((n * 2_654_435_761 + version * 40_503 + seed * 97) >>> 0).toString(36);
   const endpoints = Array.from({ length: 4 }, (_, at) => ({
@@ -76,13 +79,13 @@ export function contentOf(n: number, version: number): string {
   return JSON.stringify({ name: keyOf(n), endpoints, flags: { beta: n % 2 === 0, region: 'eu-west-1' }, note });
 }
 
-/** The nth config as the API would propose it, but for its project. */
+/** Returns the payload that the API would propose for the nth config, without the project ID. */
 export function checkedConfig(n: number, version: number, schemasHeld = 500) {
   const schemaId = `schema-${n % schemasHeld}`;
   return { key: keyOf(n), schemaId, content: contentOf(n, version), closure: [{ schemaId, version: 1 }] };
 }
 
-/** Runs the commands through log, state and persister as the API would, without HTTP: minutes instead of an hour. */
+/** Seeds the data through the log, state machine and persister. Bypassing HTTP takes minutes instead of an hour. */
 export async function fill(
   variables: Readonly<Record<string, string>>,
   { configs, revisions, schemas: schemasHeld = 500, logins = 0 }: Amounts,
@@ -164,7 +167,7 @@ export async function fill(
     projectId: projectOf(n),
     ...checkedConfig(n, version, schemasHeld),
   });
-  // One user in a hundred changes as good as nothing, so that there is a filter that finds little.
+  // One user makes almost no changes, so that one filter is highly selective.
   const actorOf = (n: number): string => userIds[n % 100_000 === 99 ? 1 : 2 + (n % 50)] ?? '';
   await each(consensus, configs, (n) => consensus.execute(createConfig, checked(n, 1), by(actorOf(n))));
   const versions = new Uint32Array(configs).fill(1);
@@ -248,7 +251,7 @@ export function contextOf(actorId: string): RequestContext {
   };
 }
 
-/** In order, so many at once: proposing is synchronous up to the log, which keeps the order. */
+/** Runs the commands in concurrent batches. Order is preserved, because proposing is synchronous up to the log. */
 async function each(consensus: ConsensusService, count: number, work: (n: number) => Promise<unknown>): Promise<void> {
   for (let from = 0; from < count; from += underWay) {
     await consensus.waitForFlush(Deadline.after(60_000), Math.max(0, consensus.appliedIndex - mostBehind));

@@ -14,9 +14,9 @@ import type { QueryKind } from './query-kinds';
 import { queryKinds } from './query-kinds';
 
 /**
- * How long every kind of query takes on a full database, and which tables it reads from end to end.
- * `npm run bench:queries [-- words of the queries]`; CONFIGS and REVISIONS shrink it, REQUESTS and CLIENTS change how it
- * is asked. DATA names a directory that is filled by the first run, and used again by the next.
+ * Measures every kind of query on a large database, and reports which tables get sequential scans. `npm run
+ * bench:queries [-- name filters]`. CONFIGS and REVISIONS set the data size; REQUESTS and CLIENTS set the load. DATA
+ * names a directory that the first run seeds and later runs reuse.
  */
 const configs = Number(process.env['CONFIGS'] ?? 100_000);
 const revisions = Number(process.env['REVISIONS'] ?? 1_000_000);
@@ -25,9 +25,9 @@ const clients = Number(process.env['CLIENTS'] ?? 2);
 const words = process.argv.slice(2);
 const kept = process.env['DATA'];
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
-/** PostgreSQL tells of a sequential scan up to ten seconds after it. */
+/** PostgreSQL's statistics can lag a sequential scan by up to ten seconds. */
 const statisticsDelayMs = 11_000;
-/** Fewer rows than this are read faster from end to end than through an index. */
+/** Below this row count, a sequential scan is faster than an index scan. */
 const largeTable = 10_000;
 
 async function timed<T>(what: string, work: () => Promise<T>): Promise<T> {
@@ -37,10 +37,10 @@ async function timed<T>(what: string, work: () => Promise<T>): Promise<T> {
   return result;
 }
 
-/** A node that runs has compiled its code; one that has just started has not. */
+/** Warm-up requests, so that the JIT has compiled the code, as on a long-running node. */
 const warmUp = 50;
 
-/** A few clients, each asking the next question as soon as it has its answer. */
+/** Runs a few clients in a closed loop. */
 async function measure(url: string, headers: Record<string, string>, kind: QueryKind, requests: number) {
   const times: number[] = [];
   let asked = 0;
@@ -87,7 +87,7 @@ async function main(): Promise<void> {
   );
   const database = new Client({ connectionString: postgres.connectionUrl });
   await database.connect();
-  // What autovacuum does within minutes on a node that runs.
+  // Autovacuum would do this within minutes on a running node.
   await timed('VACUUM ANALYZE', () => database.query('VACUUM ANALYZE'));
   const node = await NodeProcess.on(variables.DATA_DIR, variables);
   await timed('boot until ready', () => node.start());
@@ -100,7 +100,7 @@ async function main(): Promise<void> {
   await wait(statisticsDelayMs);
   const before = new Map((await tableScans(database)).map(({ name, scans }) => [name, scans]));
   const headers = { authorization: `Bearer ${accessToken}` };
-  /** Of the node and its database, in milliseconds: it depends less than the other times on what else the machine does. */
+  /** CPU time of the node and its database in milliseconds. It is less sensitive to background load than latency is. */
   const processorTime = (): number => {
     const { own, descendants } = cpuTime(postgres.processId ?? 0);
     return (cpuTime(node.pid).own + own + descendants) / 1_000;
@@ -128,7 +128,7 @@ async function main(): Promise<void> {
   const slow = rows.filter((row) => Number(row[2]) >= 50).map(([name]) => name);
   const read = scanned.filter(({ held, scans }) => held >= largeTable && scans > 0).map(({ name }) => name);
   print(`queries with p95 of 50 ms or more: ${slow.join(', ') || 'none'}`);
-  print(`large tables read from end to end: ${read.join(', ') || 'none'}`);
+  print(`large tables with sequential scans: ${read.join(', ') || 'none'}`);
   await node.stop();
   await database.end();
   await postgres.stop();

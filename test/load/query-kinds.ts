@@ -1,10 +1,10 @@
 import type { Filled } from './queries-fill';
 import { keyOf } from './queries-fill';
 
-/** A path for the nth request of a kind: a different question each time, so that no cache answers it. */
+/** Returns the path for the nth request of a kind. It differs each time, to defeat caching. */
 export type QueryKind = (n: number) => string;
 
-/** Every query of the admin API, with every filter, and the pages far from the first. */
+/** Every admin API query, with every filter and with deep pagination. */
 export function queryKinds({
   projects,
   users,
@@ -42,7 +42,7 @@ export function queryKinds({
     'all projects: words': (n) => `/v1/configs?limit=20&match=words&q=needle%20service-${n % 97}`,
     'last changes': () => `/v1/configs/last-changes?projectIds=${projects.join()}`,
     config: inLarge,
-    // In the first half it may not be there yet.
+    // The config may not exist yet in the first half of the time range.
     'config: with many revisions, as it was': (n) => `${large}/${keyOf(0)}?at=${momentFrom(0.5, n)}`,
     'compare: projects': (n) => `/v1/compare?limit=50&left=${projects[0]}&right=${small(n)}`,
     'compare: with an earlier moment': (n) =>
@@ -86,7 +86,7 @@ export function queryKinds({
       `/v1/audit?limit=50&projectId=${projects[0]}&configKey=${keyOf(0)}&actorId=${users[1]}`,
     'audit: config with many changes, another command': () =>
       `/v1/audit?limit=50&projectId=${projects[0]}&configKey=${keyOf(0)}&command=config.create`,
-    // All configs were created before the other changes, which are many more.
+    // All configs were created before the much more numerous updates.
     'audit: project, long ago': () => `/v1/audit?limit=50&projectId=${projects[0]}&command=config.create`,
     'audit: busy actor, long ago': (n) => `/v1/audit?limit=50&actorId=${busy(n)}&command=config.create`,
     'audit: project, all about configs': (n) => `/v1/audit?limit=50&projectId=${small(n)}&command=config`,

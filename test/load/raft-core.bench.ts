@@ -2,8 +2,9 @@ import { configuration, MemoryStorage, RawNode } from '@config-guardian/raft';
 import type { Message } from '@config-guardian/raft';
 
 /**
- * How fast is the protocol alone? Three members in one process, no disk and no network: 256-byte commands in batches of
- * at most 64 run through propose, append, acknowledgement, commit and apply on all three. Figures are per committed entry.
+ * Benchmarks the Raft protocol alone: three nodes in one process, without disk or network. 256-byte commands, in
+ * batches of at most 64, go through propose, append, acknowledge, commit and apply on all three. Results are per
+ * committed entry.
  */
 const entryBytes = 256;
 const batchSize = 64;
@@ -40,7 +41,7 @@ function work(member: Member, outgoing: Message[]): void {
   }
 }
 
-/** Delivers and works until nothing moves, or until the leader may propose again. */
+/** Delivers and processes messages until none are left or the leader can propose again. */
 function exchange(members: Map<string, Member>, until: () => boolean): void {
   let mail: Message[] = [];
   for (const member of members.values()) work(member, mail);
@@ -92,7 +93,7 @@ function throughput(): void {
   );
 }
 
-/** A follower is silent: what does each entry cost the leader until it is committed? */
+/** Measures the leader's memory per uncommitted entry while a follower is unresponsive. */
 function memory(): void {
   const members = aGroup();
   const leader = members.get('n1#a')!;

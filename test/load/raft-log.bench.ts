@@ -12,11 +12,10 @@ import { measure, runLogNode, startLog, nextMessage } from './log-node';
 import { syncedFile } from './synced-file';
 
 /**
- * Proposals a second through the log of three nodes, a process each, over loopback TCP with every sync real, beside a
- * prototype of three processes that does nothing but batch, send, sync and acknowledge: no terms, no checksum, no
- * authentication, no recovery, no limits. Both in turn on the same disk; what counts is the ratio.
- *
- *   npm run bench:raft-log
+ * Measures proposals per second through a three-node log, with one process per node, loopback TCP and real fsyncs. The
+ * baseline is a three-process prototype that only batches, sends, syncs and acknowledges: no terms, checksums,
+ * authentication, recovery or limits. The two alternate on the same disk, and the ratio is the result.
+ * npm run bench:raft-log
  */
 const PROPOSALS = Number(process.env.PROPOSALS ?? 40_000);
 const IN_FLIGHT = Number(process.env.IN_FLIGHT ?? 64);
@@ -25,12 +24,12 @@ const ROUNDS = Number(process.env.ROUNDS ?? 5);
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
 
 interface Figures extends Timed {
-  /** Microseconds of CPU for each proposal, of the leader and of both followers, all their threads. */
+  /** CPU microseconds per proposal across all threads, for the leader and for both followers. */
   readonly leaderCpu: number;
   readonly followersCpu: number;
 }
 
-/** A follower of the prototype: frames of a length and bytes come in, a byte goes back for each once it is synced. */
+/** The prototype's follower: reads length-prefixed frames and replies with one byte for each after syncing it. */
 async function runFollower(path: string): Promise<void> {
   let leader: Socket | undefined;
   const file = await syncedFile(path, () => leader?.write('.'));
@@ -51,7 +50,7 @@ async function runFollower(path: string): Promise<void> {
   process.on('disconnect', () => process.exit());
 }
 
-/** The leader of the prototype: one batch under way, done when this process and one follower have synced it. */
+/** The prototype's leader: keeps one batch in flight, which commits once the leader and one follower have synced it. */
 async function runPrototype(path: string, ports: readonly number[]): Promise<void> {
   let waiting: { data: Uint8Array; resolve: () => void }[] = [];
   let underway: typeof waiting = [];

@@ -2,7 +2,10 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { RawAnswer } from './raw';
 
-/** What node:http alone can do: the same answer to every request, in a process of its own. Its parent tells the answer. */
+/**
+ * The baseline: a separate process in which plain node:http returns the same response to every request. The parent
+ * process sends it the response.
+ */
 process.once('message', ({ headers, body }: RawAnswer) => {
   const server = createServer((_request, response) => {
     response.writeHead(200, headers);

@@ -9,29 +9,29 @@ export interface RawServer {
 }
 
 export interface RawAnswer {
-  /** Names and values by turns. */
+  /** Alternating names and values. */
   readonly headers: string[];
   readonly body: string;
 }
 
-/** Node writes these itself. */
+/** Node adds these headers itself. */
 const ownHeaders: readonly string[] = ['date', 'connection', 'keep-alive'];
 const fewestHeaders: readonly string[] = ['content-type', 'content-length'];
 
-/** What a client gets there that accepts no compression, as those of the loads. */
+/** Fetches the uncompressed response, as the load generators receive it. */
 export async function answerOf(url: string): Promise<RawAnswer> {
   const response = await fetch(url, { headers: { 'accept-encoding': 'identity' } });
   const headers = [...response.headers].filter(([name]) => !ownHeaders.includes(name));
   return { headers: headers.flat(), body: await response.text() };
 }
 
-/** The same body, with no more headers than a client needs to read it. */
+/** Keeps the body and only the headers that a client needs to read it. */
 export const withFewestHeaders = ({ headers, body }: RawAnswer): RawAnswer => ({
   headers: headers.filter((_, at) => fewestHeaders.includes(headers[at - (at % 2)] ?? '')),
   body,
 });
 
-/** Starts a server of `node:http` alone that answers this, whatever is asked. */
+/** Starts a plain `node:http` server that returns this response to every request. */
 export async function rawServer(answer: RawAnswer): Promise<RawServer> {
   const child = fork(join(__dirname, 'raw-server.js'));
   child.send(answer);

@@ -5,27 +5,27 @@ import { text } from 'node:stream/consumers';
 import { cpuTime } from './cpu-time';
 import { load } from './load-run';
 
-/** What one server is asked, again and again, over connections that stay open. */
+/** A request that is sent repeatedly to one server over keep-alive connections. */
 export interface ReadLoad {
   readonly url: string;
-  /** With it the request is a POST of this JSON. */
+  /** If set, the request is a POST with this JSON body. */
   readonly body?: string;
-  /** That of the page which asks. */
+  /** The Origin header, for cross-origin requests. */
   readonly origin?: string;
-  /** The process that answers, and those that it needs for it. */
+  /** The server process and the processes that it depends on. */
   readonly pids: readonly number[];
 }
 
-/** Latencies in milliseconds, CPU time in microseconds for each request. */
+/** Latencies are in milliseconds, and CPU times in microseconds per request. */
 export interface ReadFigures {
   readonly perSecond: number;
   readonly p50: number;
   readonly p95: number;
   readonly p99: number;
-  /** Answers that did not come, and answers other than 200. */
+  /** Missing responses and responses other than 200. */
   readonly errors: number;
   readonly serverCpu: number;
-  /** What the load itself took away from a machine that they share. */
+  /** CPU time used by the load generator, which shares the machine with the server. */
   readonly loadCpu: number;
 }
 
@@ -33,7 +33,7 @@ export const generator = spawnSync('wrk', ['-v']).error === undefined ? 'wrk' : 
 
 export const cpuOf = (pids: readonly number[]): number => pids.reduce((sum, pid) => sum + cpuTime(pid).own, 0);
 
-/** As fast as so many connections go: each asks again when it is answered. */
+/** Runs at maximum throughput: each connection sends its next request as soon as it gets a response. */
 export const closedLoop = (of: ReadLoad, connections: number, seconds: number): Promise<ReadFigures> =>
   generator === 'wrk' ? byWrk(of, connections, seconds) : byAutocannon(of, connections, seconds);
 
@@ -48,7 +48,7 @@ interface WrkFigures {
   readonly cpuSeconds: number;
 }
 
-/** One thread: a second one would fight the server for its core. */
+/** Uses one thread, because a second would compete with the server for its core. */
 async function byWrk(
   { url, body, origin, pids }: ReadLoad,
   connections: number,

@@ -7,11 +7,11 @@ import { OurCluster } from './our-cluster';
 import { answerOf, rawServer, withFewestHeaders } from './raw';
 import type { ReadLoad } from './read-load';
 
-/** Of the answer's body here; the value is a little shorter. */
+/** Response body sizes. The config content is slightly shorter. */
 export const sizes = { '400 B': 400, '16 kB': 16 * 1024 } as const;
 export type Size = keyof typeof sizes;
 
-/** What can be asked, by its name, for a document of each size. */
+/** The available loads by name, for each document size. */
 export interface ReadServers {
   readonly loads: Readonly<Record<string, Readonly<Record<Size, ReadLoad>>>>;
   readonly close: () => Promise<void>;
@@ -23,8 +23,8 @@ export const names = {
   linearizable: 'one node, linearizable',
   secret: 'one node, linearizable, with a secret',
   local: 'one node, local',
-  limited: 'one node that counts reads, linearizable',
-  page: 'one node, linearizable, by a page of another origin',
+  limited: 'one node with a read rate limit, linearizable',
+  page: 'one node, linearizable, cross-origin',
   workers: '2 read workers, linearizable',
   workersLocal: '2 read workers, local',
   leader: 'three nodes: leader, linearizable',
@@ -40,7 +40,7 @@ const bySize = <T>(of: (size: Size) => T): Readonly<Record<Size, T>> => ({
   '16 kB': of('16 kB'),
 });
 
-/** A config whose answer on the read API has just so many bytes. */
+/** Returns a config whose read API response has exactly this size. */
 function documentOf(size: Size): object & { readonly filler: string } {
   const plain = document(1);
   const bytes = JSON.stringify({ key: key(size), version: 1, content: { ...plain, filler: '' } }).length;
@@ -49,12 +49,12 @@ function documentOf(size: Size): object & { readonly filler: string } {
 
 const documents = Object.fromEntries((Object.keys(sizes) as Size[]).map((size) => [key(size), documentOf(size)]));
 
-/** As long as the key of a document without a secret. */
+/** The same length as the key of a document without a secret. */
 const keyWithSecret = (size: Size): string => `value-${sizes[size]}`;
 const fillers = Object.fromEntries(
   (Object.keys(sizes) as Size[]).map((size) => [keyWithSecret(size), documentOf(size).filler]),
 );
-/** Services get the same bytes, a part of which is a secret. */
+/** These resolve to the same bytes, part of which comes from a secret. */
 const documentsWithSecrets = Object.fromEntries(
   (Object.keys(sizes) as Size[]).map((size) => [
     keyWithSecret(size),
@@ -100,7 +100,9 @@ async function oneNode(directory: string): Promise<ReadServers> {
   };
 }
 
-/** Beside a node that has no limit of reads for each API key: as high as it can be set, so that nobody is refused. */
+/**
+ * For comparison with a node without a per-key read limit. The limit is set to its maximum, so no request is rejected.
+ */
 async function withLimit(directory: string): Promise<ReadServers> {
   const variables = { ADMIN_PASSWORD: password, LOG_LEVEL: 'info', RATE_LIMIT_READ: '100000000' };
   const node = await NodeProcess.on(join(directory, 'with-limit'), variables);
@@ -112,7 +114,7 @@ async function withLimit(directory: string): Promise<ReadServers> {
   };
 }
 
-/** Pages of one origin may read from it, and one does. */
+/** A node with CORS enabled for one origin, which the load sends. */
 async function forPages(directory: string): Promise<ReadServers> {
   const origin = 'https://console.example.com';
   const variables = { ADMIN_PASSWORD: password, LOG_LEVEL: 'info', CORS_ORIGINS: origin };
@@ -126,7 +128,7 @@ async function forPages(directory: string): Promise<ReadServers> {
   };
 }
 
-/** Beside a node without them: what else the machine does falls on both. */
+/** Runs alongside a node without workers, so that background load affects both. */
 async function withWorkers(directory: string): Promise<ReadServers> {
   const variables = { ADMIN_PASSWORD: password, LOG_LEVEL: 'info', READ_WORKERS: '2' };
   const node = await NodeProcess.on(join(directory, 'with-workers'), variables);
@@ -163,7 +165,7 @@ const base64 = (text: string): string => Buffer.from(text).toString('base64');
 
 const etcdReads = ['v3 linearizable', 'v3 serializable', 'v2 quorum', 'v2 without'] as const;
 
-/** The JSON gateway of v3, and the keys of v2, which a member serves without one. */
+/** Loads for etcd's v3 JSON gateway and for its v2 keys API, which needs no gateway. */
 function etcdLoads(what: string, url: string, pids: readonly number[]): Record<string, Record<Size, ReadLoad>> {
   const range = (serializable: boolean) =>
     bySize((size) => ({
@@ -203,7 +205,7 @@ async function etcdOf(members: 1 | 3, directory: string): Promise<ReadServers> {
 
 const etcdNames = (what: string): readonly string[] => etcdReads.map((read) => `${what}: ${read}`);
 
-/** Which loads each of them makes possible: nothing is started that nobody asks for. */
+/** The loads that each server group provides, so that only the groups needed are started. */
 export const groups: readonly {
   readonly names: readonly string[];
   readonly start: (directory: string) => Promise<ReadServers>;

@@ -11,10 +11,10 @@ import type { ReadServers, Size } from './read-servers';
 import { groups, names, sizes } from './read-servers';
 
 /**
- * Reads over HTTP, everything on, in one run and in turn: this server on one node and on three, raw node:http with the
- * same bytes and with only the same body, and etcd with the same documents. Rates and latencies of closed loops; then
- * one node at a fixed rate.
- * `npm run bench:read [-- --rounds 3 --seconds 3 --connections 16,64,256 --sizes '400 B,16 kB' --json file words of the loads]`
+ * Benchmarks HTTP reads with everything enabled, interleaved in one run: this server on one and on three nodes, raw
+ * node:http with the same bytes and with only the same body, and etcd with the same documents. Reports closed-loop
+ * throughput and latency, then one node at a fixed rate. `npm run bench:read [-- --rounds 3 --seconds 3 --connections
+ * 16,64,256 --sizes '400 B,16 kB' --json file name filters]`
  */
 const { values: options, positionals: words } = parseArgs({
   allowPositionals: true,
@@ -83,11 +83,11 @@ function printRows(rows: readonly Row[]): void {
   );
 }
 
-/** Targets are for these. */
+/** Targets apply to 400 B documents at 64 connections. */
 const judged = (rows: readonly Row[], name: string): readonly ReadFigures[] =>
   rows.find((row) => row.name === name && row.size === '400 B' && row.connections === 64)?.rounds ?? [];
 
-/** The median over the rounds: what else the machine does falls on both loads of a round alike. */
+/** Takes the median of the per-round ratios, because background load affects both sides of a round equally. */
 function ratioOf(rows: readonly Row[], a: string, b: string, target: string) {
   const [ones, others] = [judged(rows, a), judged(rows, b)];
   if (ones.length === 0 || others.length === 0) return [];
@@ -95,17 +95,19 @@ function ratioOf(rows: readonly Row[], a: string, b: string, target: string) {
     median(ones.map((one, round) => value(one, others[round]!)));
   const byRate = over((one, other) => one.perSecond / other.perSecond);
   const byCpu = over((one, other) => other.serverCpu / one.serverCpu);
-  print(`${a} / ${b}: ${byRate.toFixed(2)} by rate (target ${target}), ${byCpu.toFixed(2)} by the servers' CPU time`);
+  print(`${a} / ${b}: ${byRate.toFixed(2)} by rate (target ${target}), ${byCpu.toFixed(2)} by server CPU time`);
   return [{ a, b, byRate, byCpu, target }];
 }
 
-/** Workers can do no more than the cores that the load leaves them. */
+/** Workers are limited to the cores that the load generator leaves free. */
 function tellBound(rows: readonly Row[], name: string): void {
   const figures = judged(rows, name);
   if (figures.length === 0) return;
   const busy = (cpu: 'serverCpu' | 'loadCpu'): string =>
     median(figures.map((one) => (one[cpu] * one.perSecond) / 1e6)).toFixed(1);
-  print(`${name}: of ${cpus().length} cores the servers had ${busy('serverCpu')} and the load ${busy('loadCpu')}`);
+  print(
+    `${name}: the servers used ${busy('serverCpu')} of ${cpus().length} cores, the load generator ${busy('loadCpu')}`,
+  );
 }
 
 function judge(rows: readonly Row[]) {
@@ -134,7 +136,7 @@ async function measure(rows: readonly Row[]): Promise<void> {
   }
 }
 
-/** One line a load, every round of it. */
+/** Writes one line per load, with all of its rounds. */
 function keep(rows: readonly Row[], ratios: readonly object[]): void {
   const { json, ...asked } = options;
   const machine = { cpus: cpus().map(({ model }) => model), node: process.version, loadAverage: loadavg() };
@@ -143,12 +145,13 @@ function keep(rows: readonly Row[], ratios: readonly object[]): void {
     typeof value === 'number' ? Number(value.toFixed(3)) : value;
   const results = rows.map((row) => JSON.stringify(row, short));
   writeFileSync(json, `${run.slice(0, -1)},"results":[\n${results.join(',\n')}\n]}\n`);
-  print(`Every round as JSON: ${options.json}`);
+  print(`Per-round results (JSON): ${options.json}`);
 }
 
 async function startServers(directory: string): Promise<ReadServers[]> {
   const lacking = [...(EtcdCluster.isInstalled() ? [] : ['etcd-server']), ...(generator === 'wrk' ? [] : ['wrk'])];
-  if (lacking.length > 0) print(`Without ${lacking.join(' and ')} (Debian: apt-get install ${lacking.join(' ')}).`);
+  if (lacking.length > 0)
+    print(`Skipping ${lacking.join(' and ')}: not installed (Debian: apt-get install ${lacking.join(' ')}).`);
   const servers: ReadServers[] = [];
   for (const { names: own, start } of groups) if (own.some(isChosen)) servers.push(await start(directory));
   return servers;
@@ -160,7 +163,7 @@ async function main(): Promise<void> {
   try {
     const rows = rowsOf(Object.assign({}, ...servers.map(({ loads }) => loads)) as ReadServers['loads']);
     const minutes = (rows.length * (rounds + 1) * (seconds + 0.3)) / 60;
-    print(`${rows.length} loads by ${generator}, about ${Math.ceil(minutes)} minutes`);
+    print(`Running ${rows.length} loads with ${generator}, about ${Math.ceil(minutes)} minutes`);
     await measure(rows);
     printRows(rows);
     keep(rows, judge(rows));

@@ -12,15 +12,18 @@ const patienceMs = 300_000;
 
 const freeAddress = async (): Promise<string> => `127.0.0.1:${await freePort()}`;
 
-/** Seconds until `isDone` says so. A call that fails counts as no. It asks more often than `eventually`: the result is a figure. */
+/**
+ * Returns the seconds until `isDone` returns true; a rejection counts as false. Polls more often than `eventually`,
+ * because the result is a measurement.
+ */
 export async function secondsUntil(what: string, isDone: () => Promise<boolean>): Promise<number> {
   const began = performance.now();
   for (const deadline = began + patienceMs; performance.now() < deadline; await wait(10))
     if (await isDone().catch(() => false)) return (performance.now() - began) / 1000;
-  throw new Error(`still not so after ${patienceMs} ms: ${what}`);
+  throw new Error(`timed out after ${patienceMs} ms waiting until ${what}`);
 }
 
-/** A node with an embedded PostgreSQL, whose parts can be lost one by one. */
+/** A node with an embedded PostgreSQL, whose data can be destroyed piece by piece. */
 export class RecoveryNode {
   private constructor(
     readonly id: string,
@@ -46,28 +49,28 @@ export class RecoveryNode {
     return this.process.url;
   }
 
-  /** A part of what it has on disk is gone; it does not run. */
+  /** Deletes part of the node's data directory. The node must be stopped. */
   lose(part: 'log' | 'postgres' | '.'): void {
     rmSync(join(this.dataDir, part), { recursive: true, force: true, maxRetries: 20, retryDelay: 100 });
   }
 
-  /** Seconds until it is ready. */
+  /** Starts the node and returns the seconds until it is ready. */
   async secondsToStart(): Promise<number> {
     const began = performance.now();
     await this.process.start();
     return (performance.now() - began) / 1000;
   }
 
-  /** An operator's command with its environment. */
+  /** Runs an operator command with the node's environment variables. */
   async command(entry: 'recover' | 'restore', ...given: readonly string[]): Promise<CommandEnd & { seconds: number }> {
     const began = performance.now();
     const end = await new OperatorCommand(entry, given, { ...this.variables, LOG_LEVEL: 'warn' }).ended;
-    if (end.code !== 0) throw new Error(`${entry} ended with ${end.code}:\n${end.output}`);
+    if (end.code !== 0) throw new Error(`${entry} exited with code ${end.code}:\n${end.output}`);
     return { ...end, seconds: (performance.now() - began) / 1000 };
   }
 }
 
-/** The nodes of one cluster; those that were lost are not among them. */
+/** The nodes of one cluster, excluding those that were lost. */
 export class RecoveryCluster {
   nodes: RecoveryNode[] = [];
   #authorization = '';
@@ -82,7 +85,7 @@ export class RecoveryCluster {
     await this.logIn();
   }
 
-  /** A node that joins the others when it is started; where there are none it is a cluster by itself. */
+  /** Adds a node that joins the others when started, or forms its own cluster if there are none. */
   async join(id: string, directory = this.directory): Promise<RecoveryNode> {
     const others = { CLUSTER_JOIN: this.nodes.map(({ raft }) => raft).join() };
     const node = await RecoveryNode.make(directory, id, await freeAddress(), others);
@@ -128,7 +131,7 @@ export class RecoveryCluster {
     this.nodes = this.nodes.filter((node) => !lost.includes(node));
   }
 
-  /** Seconds until this node holds all that the others have, and in its database too. */
+  /** Returns the seconds until the node has caught up with the others and flushed to its database. */
   secondsUntilCaughtUp(node: RecoveryNode): Promise<number> {
     interface Standing {
       readonly commitIndex: number;

@@ -11,8 +11,8 @@ import type { RecoveryNode } from './recovery-nodes';
 import { RecoveryCluster, secondsUntil } from './recovery-nodes';
 
 /**
- * How long it takes to come back from each disaster of docs/operate/backup.md, by bringing each about: three nodes with
- * their own PostgreSQL, on the disk of the temporary directory. `npm run bench:recovery [-- configs bytes]`
+ * Measures the recovery time for each disaster in docs/operate/backup.md by causing it. Uses three nodes, each with its
+ * own PostgreSQL, in the temporary directory. `npm run bench:recovery [-- configs bytes]`
  */
 const [configs = 10_000, bytes = 1_000] = process.argv.slice(2).map(Number);
 const atOnce = 32;
@@ -43,7 +43,7 @@ class Recovery {
     await this.#logLost();
     await this.#majorityDown();
     await this.#quorumLost();
-    // Last of them: what it writes makes the log long.
+    // Run this scenario last, because its writes make the log long.
     await this.#diskFull();
     await this.#first.stop();
     await this.#allLost();
@@ -71,7 +71,7 @@ class Recovery {
       }
     };
     await Promise.all(Array.from({ length: atOnce }, one));
-    report(`(written by the API, ${atOnce} at a time)`, (performance.now() - began) / 1000);
+    report(`(seeding through the API, concurrency ${atOnce})`, (performance.now() - began) / 1000);
   }
 
   async #backUp(): Promise<void> {
@@ -80,13 +80,13 @@ class Recovery {
     const { code, output } = await new OperatorCommand('backup-command', given, { ADMIN_PASSWORD: password }).ended;
     if (code !== 0) throw new Error(output);
     report(
-      'a backup by command, checked',
+      'backup by command, verified',
       (performance.now() - began) / 1000,
       `${(statSync(this.#backup).size / 1e6).toFixed(1)} MB`,
     );
   }
 
-  /** One write after the other until one is acknowledged, by any node. */
+  /** Retries a write on each node until one is acknowledged. */
   #secondsUntilWritten(cluster = this.#first): Promise<number> {
     return secondsUntil('a write is acknowledged', async () => {
       for (const { url } of cluster.nodes) {
@@ -113,25 +113,25 @@ class Recovery {
       targetVersion: 1,
       expectedVersion: this.#version,
     });
-    report('wrong change by a person: rollback of the config', (performance.now() - began) / 1000);
+    report('bad change: roll back the config', (performance.now() - began) / 1000);
   }
 
   async #nodesLost(): Promise<void> {
     const leader = await this.#first.leader();
     await leader.process.kill();
     this.#first.without(leader);
-    report('one node lost, the leader: until a write is acknowledged again', await this.#secondsUntilWritten());
-    report('  its process killed, disk kept: until it is ready', await leader.secondsToStart());
+    report('leader lost: until a write is acknowledged again', await this.#secondsUntilWritten());
+    report('  process killed, disk intact: until ready', await leader.secondsToStart());
     await leader.process.kill();
     leader.lose('.');
     await this.#joined(
-      '  its machine lost: a new node joins, until it votes and its database has everything',
+      '  machine lost: a new node joins, until it is a voter and has flushed everything',
       this.#first,
       'node-4',
     );
     const began = performance.now();
     await this.#first.ask('DELETE', `/v1/cluster/members/${leader.id}`);
-    report('  the lost one removed', (performance.now() - began) / 1000);
+    report('  remove the lost node', (performance.now() - began) / 1000);
   }
 
   async #joined(what: string, cluster: RecoveryCluster, id: string): Promise<RecoveryNode> {
@@ -139,7 +139,7 @@ class Recovery {
     const node = await cluster.join(id);
     await node.process.start();
     await cluster.secondsUntilCaughtUp(node);
-    const way = node.process.output.includes('replaced by a snapshot') ? 'by a snapshot' : 'by the log';
+    const way = node.process.output.includes('replaced by a snapshot') ? 'from a snapshot' : 'from the log';
     report(what, (performance.now() - began) / 1000, way);
     return node;
   }
@@ -155,7 +155,7 @@ class Recovery {
     node.lose('postgres');
     const seconds = await node.secondsToStart();
     report(
-      'database of a node lost: rebuilt from its log, until it is ready and its database has everything',
+      'node database lost: rebuilt from the log, until ready and fully flushed',
       seconds + (await this.#first.secondsUntilCaughtUp(node)),
     );
   }
@@ -169,16 +169,16 @@ class Recovery {
     const { code } = await node.process.ended();
     clearTimeout(late);
     const line = node.process.errors.trim().split('\n').at(-1) ?? '';
-    print(`  the log of ${node.id} lost: it ended with ${code}: ${line}`);
+    print(`  log of ${node.id} lost: exited with code ${code}: ${line}`);
     this.#first.without(node);
-    await this.#joined('log of a node lost: a new node joins in its place, until it votes', this.#first, 'node-5');
+    await this.#joined('node log lost: a replacement joins, until it is a voter', this.#first, 'node-5');
     await this.#first.ask('DELETE', `/v1/cluster/members/${node.id}`);
   }
 
-  /** A fourth node, on a disk of its own that something else fills. */
+  /** Adds a fourth node on a separate disk, then fills that disk. */
   async #diskFull(): Promise<void> {
     const lacking = withoutMounts();
-    if (lacking !== undefined) return print(`  a disk that is full was not measured: ${lacking}`);
+    if (lacking !== undefined) return print(`  skipped the full disk scenario: ${lacking}`);
     const disk = join(this.#directory, 'small');
     mkdirSync(disk);
     execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=512m,mode=0755', 'none', disk]);
@@ -192,12 +192,12 @@ class Recovery {
       spawnSync('sh', ['-c', `cat /dev/zero > ${filler}`], { stdio: 'ignore' });
       const code = await Promise.race([ended, this.#writeMuch()]);
       const [, said = ''] = /the node must stop","err":"([^\\]*)/.exec(node.process.output) ?? [];
-      print(`  the disk of ${node.id} full: it ended with ${code}: ${said}`);
+      print(`  disk of ${node.id} full: exited with code ${code}: ${said}`);
       rmSync(filler);
       const seconds = await node.secondsToStart();
       this.#first.nodes.push(node);
       const more = await this.#first.secondsUntilCaughtUp(node);
-      report('a disk full, and room made: the node started, until its database has everything', seconds + more);
+      report('disk full, then space freed: node restarted, until fully flushed', seconds + more);
       this.#first.without(node);
       await this.#first.ask('DELETE', `/v1/cluster/members/${node.id}`);
     } finally {
@@ -206,7 +206,7 @@ class Recovery {
     }
   }
 
-  /** What the full disk cannot hold; the others go on acknowledging it. */
+  /** Writes more than the full disk can hold. The other nodes keep acknowledging the writes. */
   async #writeMuch(): Promise<string> {
     const { url } = this.#first.nodes[0]!;
     for (let n = 0; n < 400; n += 1) {
@@ -214,7 +214,7 @@ class Recovery {
       const content = randomBytes(250_000).toString('hex');
       await this.#first.ask('PUT', `${this.#path}/config-1`, { content, expectedVersion: version }, url);
     }
-    return 'nothing, it runs';
+    return 'none (still running)';
   }
 
   async #majorityDown(): Promise<void> {
@@ -224,7 +224,7 @@ class Recovery {
     await Promise.all(others.map((node) => node.process.start()));
     await this.#secondsUntilWritten();
     report(
-      `majority lost, disks kept (${one!.id} goes on): both started, until a write is acknowledged`,
+      `majority down, disks intact (${one!.id} stays up): both restarted, until a write is acknowledged`,
       (performance.now() - began) / 1000,
     );
   }
@@ -236,8 +236,8 @@ class Recovery {
     this.#first.without(...lost);
     const looked = await left.command('recover');
     const { seconds } = await left.command('recover', '--yes');
-    report('quorum lost for good: npm run recover, to look and with --yes', looked.seconds + seconds);
-    report('  the node started, until it is ready', await left.secondsToStart());
+    report('quorum lost permanently: npm run recover, dry run and then --yes', looked.seconds + seconds);
+    report('  node started, until ready', await left.secondsToStart());
     report('  until a write is acknowledged', await this.#secondsUntilWritten());
     await this.#joined('  a second node joins', this.#first, 'node-6');
     await this.#joined('  a third node joins', this.#first, 'node-7');
@@ -253,8 +253,8 @@ class Recovery {
   async #allLost(): Promise<void> {
     const [cluster, node] = await this.#alone('restored-1');
     const { seconds } = await node.command('restore', this.#backup);
-    report('all nodes lost: restored by command into an empty node', seconds);
-    report('  the node started, until it is ready', await node.secondsToStart());
+    report('all nodes lost: restore by command into an empty node', seconds);
+    report('  node started, until ready', await node.secondsToStart());
     await cluster.logIn();
     report('  until a write is acknowledged', await this.#secondsUntilWritten(cluster));
     await this.#joined('  a second node joins', cluster, 'restored-2');
@@ -270,10 +270,7 @@ class Recovery {
     const began = performance.now();
     await cluster.restoreByApi(file, node);
     await secondsUntil('it is ready', () => node.process.isReady());
-    report(
-      'all nodes lost: restored by API into a running empty node, until it is ready',
-      (performance.now() - began) / 1000,
-    );
+    report('all nodes lost: restore by API into a running empty node, until ready', (performance.now() - began) / 1000);
   }
 }
 

@@ -12,8 +12,8 @@ import type { Figures } from './load-run';
 import { printTable, quantilesOf } from './load-run';
 
 /**
- * What a request costs today beside what it cost in the first release: both builds in one run and in turn, so that other
- * work on the machine falls on both alike. `npm run bench:releases [-- rounds seconds]`
+ * Compares the cost of a request in the current build with the first release. The builds alternate in one run, so that
+ * background load affects both equally. `npm run bench:releases [-- rounds seconds]`
  */
 const [rounds = 7, seconds = 3] = process.argv.slice(2).map(Number);
 
@@ -21,7 +21,7 @@ const loads: Readonly<Record<string, (loads: HttpLoads, target: Target) => Promi
   'read of a config': (all, { apiKey }) => all.get(`/v1/read/${apiKey}/config-1`),
   'read of a project': (all, { apiKey }) => all.get(`/v1/read/${apiKey}`),
   'config update': (all) => all.updates(),
-  'administration, a quarter of it updates': (all) => all.mixed(),
+  'admin API, 25% updates': (all) => all.mixed(),
 };
 
 async function started(directory: string, script?: string): Promise<{ node: NodeProcess; target: Target }> {
@@ -31,7 +31,7 @@ async function started(directory: string, script?: string): Promise<{ node: Node
   return { node, target: await prepare(node, connections) };
 }
 
-/** A receiver on this machine that takes every change of the project. */
+/** Starts a local webhook receiver that subscribes to every change in the project. */
 async function listen({ url, configs, authorization }: Target): Promise<{ taken: () => number; close: () => void }> {
   let taken = 0;
   const receiver = createServer((request, response) => {
@@ -46,7 +46,7 @@ async function listen({ url, configs, authorization }: Target): Promise<{ taken:
     headers: { ...json, authorization },
     body,
   });
-  if (answer.status !== 201) throw new Error(`the webhook is refused: ${answer.status} ${await answer.text()}`);
+  if (answer.status !== 201) throw new Error(`could not create the webhook: ${answer.status} ${await answer.text()}`);
   return { taken: () => taken, close: () => void receiver.close().closeAllConnections() };
 }
 
@@ -77,14 +77,14 @@ async function main(): Promise<void> {
         ).toFixed(2);
       for (const [at, side] of since.entries())
         rows.push([
-          at === 0 ? name : `${name}, a webhook listens`,
+          at === 0 ? name : `${name}, with a webhook`,
           over(side, ({ cpu }) => cpu),
           over(side, ({ cpu, databaseCpu }) => cpu + databaseCpu),
           over(side, ({ perSecond }) => perSecond),
         ]);
     }
-    printTable(['today over the first release', 'CPU of the node', 'with its database', 'per second'], rows);
-    process.stdout.write(`the webhook's receiver took ${receiver.taken()} messages\n`);
+    printTable(['current / first release', 'node CPU', 'node + database CPU', 'per second'], rows);
+    process.stdout.write(`the webhook receiver got ${receiver.taken()} deliveries\n`);
     receiver.close();
     for (const { node } of [first, today, heard]) await node.stop();
   } finally {

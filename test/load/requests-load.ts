@@ -16,9 +16,9 @@ const configsHeld = 1_000;
 const checked = { projectId: 'shop', schemaId: 'any', closure: [{ schemaId: 'any', version: 1 }] };
 const contentOf = (n: number): string => JSON.stringify({ text: String(n).padStart(388, '.') });
 
-/** A state machine with a project that nobody protects, and a thousand configs of 400 bytes. */
+/** A state machine with one unprotected project that has a thousand 400-byte configs. */
 export class RequestsLoad {
-  /** Remembers few outcomes, which cost the same for every command and would cover what is measured. */
+  /** Keeps few command outcomes: they cost the same for every command and would mask the measurement. */
   readonly #machine = new StateMachine(createRegistry(), { windowLength: 100 });
   #updates = 0;
 
@@ -31,7 +31,7 @@ export class RequestsLoad {
       this.#run(createConfig, { ...checked, key: `key-${n}`, content: contentOf(n) });
   }
 
-  /** Milliseconds of processor time that the updates take, without their encoding. */
+  /** Returns the CPU milliseconds spent applying the updates, excluding encoding. */
   update(count: number): number {
     const entries = Array.from({ length: count }, (_, ahead) => {
       const n = this.#updates++;
@@ -44,7 +44,7 @@ export class RequestsLoad {
     return (user + system) / 1_000;
   }
 
-  /** Leaves requests for one new config each, with titles of 60 characters, in a project of their own. */
+  /** Opens change requests in a new project. Each creates one config and has a 60-character title. */
   open(projectId: string, count: number): void {
     this.#addProject(projectId);
     for (let n = 0; n < count; n++) {
@@ -78,6 +78,6 @@ export class RequestsLoad {
   #apply(data: Uint8Array): void {
     const index = this.#machine.position.index + 1;
     const { outcome } = this.#machine.apply({ index, term: 1, at: begunAt + index, data });
-    if (outcome?.status !== 'applied') throw new Error(`refused: ${JSON.stringify(outcome)}`);
+    if (outcome?.status !== 'applied') throw new Error(`rejected: ${JSON.stringify(outcome)}`);
   }
 }

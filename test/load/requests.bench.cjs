@@ -1,4 +1,4 @@
-/** Loads the sources as they are, and once more without the question whether a change was agreed to. */
+/** Loads the sources twice: unchanged, and with the project protection check removed. */
 const { load } = require('../sim/register.cjs');
 const { run } = require('./requests.bench.ts');
 

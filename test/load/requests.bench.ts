@@ -4,19 +4,19 @@ import { printTable } from './load-run';
 import type * as Loads from './requests-load';
 
 /**
- * What requests cost a node: the memory of those that wait, and the time that an update of an unprotected project takes
- * because every change is asked about. `npm run bench:requests`
+ * Measures the cost of change requests: the memory per open change request, and the overhead that the protection check
+ * adds to updates in an unprotected project. `npm run bench:requests`
  */
-/** In each project. */
+/** Change requests per project. */
 const requests = 500;
 const projects = 10;
 const processes = 7;
 const rounds = 15;
 const updatesARound = 5_000;
 
-/** As if no project could be protected. */
+/** A build without the project protection check. */
 const unasked: Mutant = {
-  name: 'no change is asked about',
+  name: 'no protection check',
   file: 'apps/server/src/configs/config.rules.ts',
   find: `  const after = content === null ? undefined : { schemaId, content };
   requireAgreed(state, { projectId, key, version, before, after, ...(emergency && { emergency }) }, context);
@@ -40,30 +40,30 @@ interface Measured {
   readonly requestBytes: number;
 }
 
-/** In a process of its own: what V8 has learned of one build would be in the way of the other. */
+/** Runs in a separate process, so that V8's optimizations for one build do not skew the other. */
 function measure(load: Load, build: Mutant | null): Measured {
   const node = new (load(require.resolve('./requests-load'), build).RequestsLoad)();
   node.update(10 * updatesARound);
   const updateMs = median(Array.from({ length: rounds }, () => node.update(updatesARound)));
-  // The first ones take the code along that was never used before.
+  // Warm up first, so that newly compiled code is not counted as change request memory.
   node.open('first', requests);
   const before = heapBytes();
   for (let n = 0; n < projects; n++) node.open(`project-${n}`, requests);
   return { updateMs, requestBytes: (heapBytes() - before) / requests / projects };
 }
 
-/** `part`: nothing for the whole, or which build this process measures. */
+/** `part` names the build that this child process measures. Omit it to run the whole benchmark. */
 export function run(load: Load, program: string, part?: string): void {
   if (part !== undefined) {
-    process.stdout.write(JSON.stringify(measure(load, part === 'unasked' ? unasked : null)));
+    process.stdout.write(JSON.stringify(measure(load, part === 'unchecked' ? unasked : null)));
     return;
   }
   const start = (build: string): Measured =>
     JSON.parse(execFileSync(process.execPath, [...process.execArgv, program, build], { encoding: 'utf8' })) as Measured;
-  // In turns, because the machine may have other work.
+  // Alternate the order, to even out background load.
   const pairs = Array.from({ length: processes }, (_, n) => {
-    const first = start(n % 2 === 0 ? 'asked' : 'unasked');
-    const second = start(n % 2 === 0 ? 'unasked' : 'asked');
+    const first = start(n % 2 === 0 ? 'checked' : 'unchecked');
+    const second = start(n % 2 === 0 ? 'unchecked' : 'checked');
     return n % 2 === 0 ? { asked: first, free: second } : { asked: second, free: first };
   });
   const updateMs = median(pairs.map(({ asked }) => asked.updateMs));
@@ -72,10 +72,10 @@ export function run(load: Load, program: string, part?: string): void {
   printTable(
     ['requests', ''],
     [
-      [`${requests} open ones, kB`, ((bytes * requests) / 1_024).toFixed(0)],
+      [`${requests} open change requests, kB`, ((bytes * requests) / 1_024).toFixed(0)],
       ['each, bytes', bytes.toFixed(0)],
-      ['updates of an unprotected project applied a second', ((updatesARound / updateMs) * 1_000).toFixed(0)],
-      ['the same, to a build that asks about no change', ratio.toFixed(2)],
+      ['updates applied per second, unprotected project', ((updatesARound / updateMs) * 1_000).toFixed(0)],
+      ['relative to a build without the protection check', ratio.toFixed(2)],
     ],
   );
 }

@@ -10,29 +10,29 @@ import { printTable, quantilesOf } from './load-run';
 import { contentOf, fill, keyOf } from './queries-fill';
 
 /**
- * How long it takes to change a schema that all configs use while these are written, and how long the node takes for
- * `GET /health` meanwhile. `npm run bench:schema-change [-- configs writesPerSecond...]`
+ * Measures how long it takes to update a schema that all configs use while they are being written, and the latency of
+ * `GET /health` during the update. `npm run bench:schema-change [-- configs writesPerSecond...]`
  */
 const [configs = 100_000, ...given] = process.argv.slice(2).map(Number);
 const rates = given.length > 0 ? given : [0, 30, 200];
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
-/** The first project holds half of all configs. */
+/** The first project has half of all configs. */
 const written = Math.ceil(configs / 2);
 
-/** More than this are not begun at once: then the node takes no more than it answers. */
+/** Caps concurrent requests, so that they do not arrive faster than the node completes them. */
 const mostUnderWay = 200;
 
 interface Measured {
   readonly outcome: string;
   readonly seconds: number;
-  /** Of the node meanwhile. It tells on a busy machine too what the change costs. */
+  /** The node's CPU time during the update. Unlike the duration, it is meaningful on a busy machine. */
   readonly cpuSeconds: number;
   readonly writesPerSecond: number;
   readonly slowestWrite: number;
   readonly health: (quantile: number) => number;
 }
 
-/** Each second so many are begun, as long as those before are answered. Tells how many were done a second. */
+/** Starts `perSecond` calls per second, as long as earlier ones complete. Returns the achieved rate. */
 async function beside(perSecond: number, isOver: () => boolean, work: (n: number) => Promise<void>): Promise<number> {
   const startedAt = performance.now();
   const underWay = new Set<Promise<void>>();
@@ -75,7 +75,7 @@ async function measure(
     const { answer, text, ms } = await timed(() =>
       fetch(url + path, { method: 'PUT', headers: { ...headers, 'if-match': '*' }, body }),
     );
-    if (!answer.ok) throw new Error(`a write: ${answer.status} ${text}`);
+    if (!answer.ok) throw new Error(`write failed: ${answer.status} ${text}`);
     slowestWrite = Math.max(slowestWrite, ms);
   };
   const writing = beside(rate, () => isOver, write);
@@ -136,7 +136,7 @@ async function measureAll(node: NodeProcess): Promise<void> {
       found.cpuSeconds.toFixed(2),
     ];
     rows.push([...row, ...times.map((ms) => ms.toFixed(0))]);
-    print(`${rate} writes a second: ${row.join(', ')}`);
+    print(`${rate} writes/s: ${row.join(', ')}`);
   }
   print(`a schema with ${configs.toLocaleString('en')} configs`);
   printTable(['writes/s', 'outcome', 's', 'CPU s', 'slowest write ms', '/health p50 ms', 'p99 ms', 'max ms'], rows);

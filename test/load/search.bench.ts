@@ -13,15 +13,14 @@ import { printTable, quantilesOf } from './load-run';
 import { contentOf, keyOf } from './queries-fill';
 
 /**
- * Searches in the configs of one project as they lie in memory, without HTTP and without a database: how long each takes,
- * and for how long it holds up the event loop at a time. The contents have from 10 bytes to 1 kB.
- *
- *   npm run bench:search            CONFIGS=100000 RUNS=40 CLIENTS=2 CHANGED=0
+ * Benchmarks in-memory search over one project's configs, without HTTP or a database. Reports the duration and the
+ * longest event loop block. Contents range from 10 bytes to 1 kB.
+ * npm run bench:search            CONFIGS=100000 RUNS=40 CLIENTS=2 CHANGED=0
  */
 const configs = Number(process.env['CONFIGS'] ?? 100_000);
 const runs = Number(process.env['RUNS'] ?? 40);
 const clients = Number(process.env['CLIENTS'] ?? 2);
-/** So many configs are changed before each search. */
+/** The number of configs changed before each search. */
 const changed = Number(process.env['CHANGED'] ?? 0);
 
 const kinds: Readonly<Record<string, (n: number) => string>> = {
@@ -31,7 +30,7 @@ const kinds: Readonly<Record<string, (n: number) => string>> = {
   'found everywhere': () => 'service',
   'three characters, found nowhere': () => 'zqj',
   'two characters, found nowhere': () => '~~',
-  'beyond ASCII, found nowhere': () => 'größe',
+  'non-ASCII, found nowhere': () => 'größe',
 };
 
 const sizes = [10, 40, 150, 400, 700, 1_000];
@@ -45,7 +44,7 @@ function row(n: number, version: number): ConfigEntity {
   return { ...identity, version, content, ...stamp } as unknown as ConfigEntity;
 }
 
-/** Rows as a restart leaves them: each text on its own, not a view of another. */
+/** Builds the state as it is after a restart: every string is flat, not a slice of another. */
 function filled(): State {
   const state = new State([configsFeature, schemasFeature].flatMap(({ tables = [] }) => tables) as never, []);
   for (let n = 0; n < configs; n++) state.load('configs', own(row(n, 1)));
@@ -54,7 +53,7 @@ function filled(): State {
 
 const own = (config: ConfigEntity): ConfigEntity => JSON.parse(JSON.stringify(config)) as ConfigEntity;
 
-/** The longest time between two turns of the event loop while the work goes on. */
+/** Returns the longest event loop block while `work` runs. */
 async function longestTurn(work: () => Promise<unknown>): Promise<number> {
   let longest = 0;
   let last = performance.now();
@@ -87,7 +86,8 @@ async function main(): Promise<void> {
   const bytes = (a: NodeJS.MemoryUsage, b: NodeJS.MemoryUsage): string =>
     ((b.heapUsed + b.external - a.heapUsed - a.external) / configs).toFixed(0);
   process.stdout.write(
-    `${configs} configs, ${bytes(before, loaded)} bytes each; the first search ${first.toFixed(0)} ms of CPU, ${bytes(loaded, searched)} bytes more each\n`,
+    `${configs} configs, ${bytes(before, loaded)} bytes each; first search: ${first.toFixed(0)} ms of CPU and ` +
+      `${bytes(loaded, searched)} more bytes per config\n`,
   );
   let version = 1;
   const rows: string[][] = [];
@@ -119,7 +119,7 @@ async function main(): Promise<void> {
       longest.toFixed(1),
     ]);
   }
-  printTable(['search', 'found', 'CPU ms', 'p50 ms', 'p95 ms', 'max ms', 'longest turn ms'], rows);
+  printTable(['search', 'found', 'CPU ms', 'p50 ms', 'p95 ms', 'max ms', 'longest block ms'], rows);
 }
 
 void main();

@@ -8,7 +8,7 @@ export interface SyncedFile {
   end(): Promise<unknown>;
 }
 
-/** A file to which batches are written in a thread, each synced; `done` hears of each in turn. */
+/** Opens a file whose batches are written and synced in a worker thread. Calls `done` after each batch, in order. */
 export function syncedFile(path: string, done: () => void): Promise<SyncedFile> {
   const worker = new Worker(__filename, { workerData: path });
   return new Promise((resolve) => {

@@ -9,8 +9,8 @@ import type { Figures } from './load-run';
 import { printFigures, quantilesOf } from './load-run';
 
 /**
- * What telemetry costs: two nodes side by side, one that logs and sends traces (one of a hundred) and metrics (every
- * second) to a receiver, and one that does nothing of it. One run, alternating. `npm run bench:telemetry [-- rounds seconds]`
+ * Measures the overhead of telemetry with two nodes, alternating in one run. One writes logs and exports traces (1%
+ * sampled) and metrics (every second); the other has telemetry disabled. `npm run bench:telemetry [-- rounds seconds]`
  */
 const [rounds = '5', seconds = '3'] = process.argv.slice(2);
 
@@ -40,7 +40,7 @@ async function measure(nodes: Readonly<Record<'on' | 'off', Node>>): Promise<voi
     const results: Record<'on' | 'off', Figures[]> = { on: [], off: [] };
     for (const node of Object.values(nodes)) await run(node); // warm-up
     for (let round = 0; round < Number(rounds); round++) {
-      // Neither is always the first.
+      // Alternate which node goes first.
       const order = round % 2 === 0 ? (['on', 'off'] as const) : (['off', 'on'] as const);
       for (const which of order) results[which].push(await run(nodes[which]));
     }
@@ -74,7 +74,7 @@ async function main(): Promise<void> {
     const off = await aNode(directory, 'off', { LOG_LEVEL: 'silent' });
     started.push(off);
     await measure({ on, off });
-    process.stdout.write(`received: ${receiver.spans.length} spans, ${receiver.metrics.length} times all metrics\n`);
+    process.stdout.write(`received: ${receiver.spans.length} spans, ${receiver.metrics.length} metric exports\n`);
   } finally {
     await Promise.all(started.map(({ node }) => node.stop()));
     await receiver.stop();

@@ -10,18 +10,17 @@ import { LargeProject } from './large-project';
 import { printTable } from './load-run';
 
 /**
- * What exports and imports of a large project cost a node that has it: memory beyond what it has at rest, and how long
- * others wait meanwhile; and the same for one large changeset. `npm run bench:transfer [-- configs]`
- *
- * Each work is done three times: first beside 500 requests a second for /health, which leave garbage of their own, then
- * without. V8 collects garbage when the heap has grown by a share of its size, so the memory of a node that is left alone
- * tells as much of what ran before as of the work. The third time it has to collect after each half second that it has
- * computed, and then the most that it has in RAM is what the work holds.
+ * Measures the cost of exporting and importing a large project, and of one large changeset: memory above idle, and the
+ * latency of other requests. `npm run bench:transfer [-- configs]`
+ * Each operation runs three times. The first run adds 500 /health requests per second, which create their own garbage;
+ * the second runs alone. V8 collects garbage once the heap has grown by a fraction of its size, so the second run's
+ * peak depends as much on earlier work as on the operation. The third run forces a collection after every 500 ms of CPU
+ * time, so its peak is the memory that the operation retains.
  */
 const [count = '10000'] = process.argv.slice(2);
 const pressMs = 500;
 
-/** For how long the thread that answers has computed. On a busy machine the same work takes longer, but not of this. */
+/** Returns the CPU time of the main thread. Unlike elapsed time, it does not grow on a busy machine. */
 const computedMs = (pid: number): number =>
   Number(readFileSync(`/proc/${pid}/task/${pid}/schedstat`, 'utf8').split(' ')[0]) / 1_000_000;
 
@@ -35,7 +34,7 @@ async function pressed(pid: number, work: () => Promise<unknown>): Promise<void>
   await work().finally(() => clearInterval(pressing));
 }
 
-/** What is left when a further collection gives no more memory back. In kB. */
+/** Collects garbage until no more memory is freed, and returns the resident memory in kB. */
 async function atRest(pid: number): Promise<number> {
   let [before, now] = [Infinity, residentKb(pid)];
   while (now < before - 1024) {
@@ -46,7 +45,7 @@ async function atRest(pid: number): Promise<number> {
   return now;
 }
 
-/** The most that the process had in RAM since the last call. */
+/** Returns the peak resident memory since the last call. */
 function peakKb(pid: number): number {
   const kilobytes = /^VmHWM:\s+(\d+) kB/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1];
   writeFileSync(`/proc/${pid}/clear_refs`, '5');
@@ -62,18 +61,18 @@ async function main(): Promise<void> {
     await node.start();
     const project = await LargeProject.on(node.url, Number(count));
     let [round, sent] = [1, ''];
-    /** The file with another value in each config than any before it. */
+    /** Returns the file with a new value in every config. */
     const changed = (text: string): string => (sent = text.replaceAll('eu-west-1', `eu-west-${++round}`));
     const [asJson, asYaml] = [await project.export('json'), await project.export('yaml')];
     const works: readonly (readonly [string, () => Promise<unknown>])[] = [
       ['nothing', () => wait(3_000)],
       ['export, JSON', () => project.export('json')],
       ['export, YAML', () => project.export('yaml')],
-      ['import that changes all, JSON', () => project.import(changed(asJson))],
-      ['import that changes all, YAML', () => project.import(changed(asYaml))],
-      ['import that changes nothing', () => project.import(sent)],
-      ['one changeset of 200 items', () => project.change(0)],
-      ['one of 200 items and 4 MB', () => project.change(19_000)],
+      ['import, all changed, JSON', () => project.import(changed(asJson))],
+      ['import, all changed, YAML', () => project.import(changed(asYaml))],
+      ['import, nothing changed', () => project.import(sent)],
+      ['changeset of 200 items', () => project.change(0)],
+      ['changeset of 200 items, 4 MB', () => project.change(19_000)],
     ];
     const rows: string[][] = [];
     for (const [name, work] of works) {
@@ -95,7 +94,7 @@ async function main(): Promise<void> {
       rows.push([name, seconds.toFixed(1), slowest.toFixed(0), held, leftAlone]);
     }
     const size = `${count} configs, ${(asJson.length / 1024 ** 2).toFixed(1)} MB`;
-    printTable([size, 'seconds', 'slowest /health, ms', 'held above idle, MB', 'with garbage, MB'], rows);
+    printTable([size, 'seconds', 'slowest /health, ms', 'retained above idle, MB', 'with garbage, MB'], rows);
   } finally {
     await node.stop();
     rmSync(directory, { recursive: true, force: true });

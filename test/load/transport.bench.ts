@@ -9,10 +9,9 @@ import type { PeerIdentity } from '../../libs/raft-node/src/transport/transport'
 import { eventually } from '../support/eventually';
 
 /**
- * Two processes over loopback, as leader and follower: appends with entries of 256 bytes go out, each is answered by an
- * acknowledgement, and so many are on their way at once. Nothing is written to a disk.
- *
- *   npm run bench:transport
+ * Benchmarks the transport between a leader and a follower process over loopback. The leader sends appends with
+ * 256-byte entries and keeps a fixed number in flight; the follower acknowledges each. Nothing is written to disk.
+ * npm run bench:transport
  */
 const SECONDS = Number(process.env.SECONDS ?? 3);
 const ENTRY_BYTES = 256;
@@ -103,11 +102,11 @@ async function measure(
   print(
     `${entries} x ${ENTRY_BYTES} B, ${inFlight} in flight: ${Math.round(answered / seconds)} appends/s, ` +
       `${Math.round((answered * entries) / seconds)} entries/s, ${wire.toFixed(1)} MB/s, ` +
-      `${cpu.toFixed(1)} us CPU an append and its answer on this side, dropped ${after.dropped - before.dropped}`,
+      `${cpu.toFixed(1)} us leader CPU per append and response, dropped ${after.dropped - before.dropped}`,
   );
 }
 
-/** The encoding alone, beside JSON with the data in base64. */
+/** Compares the binary encoding with JSON that carries the data as base64. */
 function compareCodecs(): void {
   const message = append(1_000_000, 64);
   const out = Buffer.alloc(messageFrame(message).bound);

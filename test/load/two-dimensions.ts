@@ -11,7 +11,10 @@ import { password } from './http-target';
 
 const maxWaitMs = 100;
 
-/** The requests of the limits test at full size. Yields a row for each shape, and fails the run if a wait is too long. */
+/**
+ * Sends the requests of the limits test at full size. Yields one row per content shape, and fails the run if /health is
+ * blocked for too long.
+ */
 export async function* waitsInTwoDimensions(
   directory: string,
   variables: Readonly<Record<string, string>>,

@@ -4,10 +4,9 @@ import { SchemaValidator } from '../../apps/server/src/schemas/validation/schema
 import type { SchemaBundle } from '../../apps/server/src/schemas/validation/validation.types';
 
 /*
- * How fast contents are parsed and checked on the way of a config update: 64 at a time, on the main thread and through
- * the worker threads with either engine.
- *
- *   npm run bench:validation
+ * Measures how fast config contents are parsed and validated during an update, with 64 in flight, on the main thread
+ * and in worker threads with each engine.
+ * npm run bench:validation
  */
 const config: JsonValue = {
   port: 8080,

@@ -13,8 +13,8 @@ import { printTable } from './load-run';
 import { waitsInTwoDimensions } from './two-dimensions';
 
 /**
- * How long others wait beside the largest requests that there are: the slowest answer of /health, which does no work of its own,
- * while each of them is carried out. `npm run bench:waits [-- part of a name]`
+ * Measures how long the largest possible requests block other requests: the slowest response from /health, which does
+ * no work itself, while each one runs. `npm run bench:waits [-- name filter]`
  */
 const [wanted = ''] = process.argv.slice(2);
 const [many, most, ofSchema, ofObject, streams] = [50_000, 100_000, 30_000, 60_000, 9_000];
@@ -25,7 +25,7 @@ const ahead = join(process.cwd(), 'test', 'support', 'clock-ahead.cjs');
 
 interface Case {
   readonly name: string;
-  /** Returns the work that is watched. */
+  /** Sets up the case and returns the operation to measure. */
   readonly prepare: (project: LargeProject, node: NodeProcess) => Promise<() => Promise<unknown>>;
   readonly configs: number;
 }
@@ -70,7 +70,7 @@ const cases: readonly Case[] = [
     prepare: async (project) => () => project.delete(),
   },
   {
-    name: 'it is brought back',
+    name: 'that project is restored',
     configs: many,
     prepare: async (project) => {
       await project.delete();
@@ -105,7 +105,7 @@ const cases: readonly Case[] = [
     prepare: async (project) => () => project.changeSchema(),
   },
   ...[ofObject, 200_000].map((members): Case => ({
-    name: `8 objects of ${members} members are validated at once`,
+    name: `8 objects with ${members} fields are validated concurrently`,
     configs: 1,
     prepare: async (project) => {
       const content = JSON.stringify(objectOf(members));
@@ -113,7 +113,7 @@ const cases: readonly Case[] = [
     },
   })),
   {
-    name: `an object of ${ofObject} members is changed, compared, and read`,
+    name: `an object with ${ofObject} fields is changed, compared and read`,
     configs: 0,
     prepare: async (project) => {
       await project.import(small(1, () => objectOf(ofObject)));
@@ -121,7 +121,7 @@ const cases: readonly Case[] = [
     },
   },
   {
-    name: `${streams} streams close together`,
+    name: `${streams} streams close simultaneously`,
     configs: 1,
     prepare: async (project, node) => {
       const opened = await openStreams(node.url, project.apiKey);
@@ -133,7 +133,7 @@ const cases: readonly Case[] = [
     },
   },
   {
-    name: `the project of ${streams} streams is deleted`,
+    name: `a project with ${streams} streams is deleted`,
     configs: 1,
     prepare: async (project, node) => {
       await openStreams(node.url, project.apiKey);
@@ -146,7 +146,7 @@ const cases: readonly Case[] = [
   },
 ];
 
-/** Starts the node again a day later, when what was deleted is removed. */
+/** Restarts the node a day later, when the deleted project is purged. */
 async function removal(directory: string): Promise<readonly string[]> {
   const before = await NodeProcess.on(directory, variables);
   await before.start();
@@ -159,7 +159,7 @@ async function removal(directory: string): Promise<readonly string[]> {
   const slowest = await health.during(() => untilRemoved(node.url));
   await health.close();
   await node.stop();
-  return [`its ${many} configs are removed, a day later`, ...figures(from, slowest)];
+  return [`its ${many} configs are purged a day later`, ...figures(from, slowest)];
 }
 
 async function untilRemoved(url: string): Promise<void> {
@@ -168,7 +168,7 @@ async function untilRemoved(url: string): Promise<void> {
     const { items } = JSON.parse(await project.ask('/v1/audit?command=project.remove')) as { items: readonly object[] };
     return items.length > 0;
   };
-  await eventually('the project is removed', isRemoved, Infinity);
+  await eventually('the project is purged', isRemoved, Infinity);
 }
 
 const figures = (from: number, slowest: number): readonly string[] => [
@@ -203,7 +203,7 @@ async function main(): Promise<void> {
     for (const [place, one] of cases.entries())
       if (one.name.includes(wanted)) add([one.name, ...(await measure(join(directory, String(place)), one))]);
     for await (const row of waitsInTwoDimensions(directory, variables, wanted)) add(row);
-    if ('removed'.includes(wanted)) add(await removal(join(directory, 'removed')));
+    if ('purged'.includes(wanted)) add(await removal(join(directory, 'removed')));
     printTable(
       ['While', 'seconds', 'slowest /health, ms'],
       rows.map((row) => [...row]),

@@ -8,10 +8,10 @@ import { measure } from './log-node';
 import { syncedFile } from './synced-file';
 
 /**
- * Proposals a second through the log of a group of one, every sync real, beside a prototype that does nothing but batch, sync
- * and acknowledge: no checksum, no recovery, no order, no limits. Both in turn on the same disk; what counts is the ratio.
- *
- *   npm run bench:wal            PROPOSALS=60000 IN_FLIGHT=64 BYTES=256 ROUNDS=5
+ * Measures proposals per second through a single-node log with real fsyncs. The baseline is a prototype that only
+ * batches, syncs and acknowledges: no checksums, recovery, ordering or limits. The two alternate on the same disk, and
+ * the ratio is the result.
+ * npm run bench:wal            PROPOSALS=60000 IN_FLIGHT=64 BYTES=256 ROUNDS=5
  */
 const PROPOSALS = Number(process.env.PROPOSALS ?? 60_000);
 const IN_FLIGHT = Number(process.env.IN_FLIGHT ?? 64);

@@ -12,25 +12,28 @@ import { printTable, quantilesOf } from './load-run';
 import { OurCluster } from './our-cluster';
 
 /**
- * What watchers cost and how soon they are told. Memory: idle streams on one node, by the resident memory of its
- * processes. Propagation: from the sending of a write to the event at each client, on one node, and on three, of which the
- * clients of the other two than took the write count.
- * `npm run bench:watchers [-- idle watchers writes readWorkers]`
+ * Measures the cost and latency of watch streams. Memory: the resident memory per idle stream on one node. Propagation:
+ * the time from sending a write to the event at each client, on one node and on three. With three nodes, only clients
+ * of the two nodes that did not receive the write are counted. `npm run bench:watchers [-- idle watchers writes
+ * readWorkers]`
  */
 const [idle = '5000', watching = '1000', writes = '100', readWorkers = '0'] = process.argv.slice(2);
 
 const warmUps = 500;
-/** Two rounds of signs of life. */
+/** Two heartbeat intervals. */
 const settleMs = 25_000;
 const paceMs = 100;
 
-/** What all watchers read into: with a buffer and a stream each, the clients would take as much of the machine as the nodes. */
+/**
+ * The read buffer shared by all watchers. With a buffer and a stream each, the clients would use as many resources as
+ * the nodes.
+ */
 const received = Buffer.alloc(64 * 1024);
 
-/** A client that keeps only the time at which the newest event came. */
+/** A client that records only when its latest event arrived. */
 class Watcher {
   toldAt = 0;
-  /** Of the config that it was told of last. */
+  /** The config version in the latest event. */
   version = 0;
   #rest = '';
 
@@ -79,7 +82,7 @@ function close(watchers: readonly Watcher[]): void {
   for (const { socket } of watchers) socket.destroy();
 }
 
-/** The node and its read workers. */
+/** Returns the PIDs of the node and its read workers. */
 function processesOf(pid: number): readonly number[] {
   const children = readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8')
     .trim()
@@ -95,14 +98,14 @@ function heldKb(pid: number): number {
     .reduce((sum, kb) => sum + kb, 0);
 }
 
-/** Of what is held: garbage that waits for its collection comes and goes with the load. */
+/** Returns resident memory after garbage collection, because uncollected garbage varies with the load. */
 async function collectedKb(pid: number): Promise<number> {
   for (let round = 0; round < 2; round += 1) await collect(processesOf(pid));
   return heldKb(pid);
 }
 
 async function memory({ url, pid, apiKey }: Target): Promise<void> {
-  // One-time costs of the first connections are not the price of a connection.
+  // Warm up, so that one-time costs are not attributed to each connection.
   close(await open([url], apiKey, warmUps, 'config-1'));
   await wait(settleMs);
   const before = await collectedKb(pid);
@@ -112,28 +115,33 @@ async function memory({ url, pid, apiKey }: Target): Promise<void> {
   const after = await collectedKb(pid);
   const each = (kb: number): string => ((kb - before) / watchers.length).toFixed(1);
   process.stdout.write(
-    `${watchers.length} idle streams, ${readWorkers} read workers: ${each(after)} kB of resident memory each (${each(untouched)} kB with the garbage of their opening; its processes had ${Math.round(before / 1024)} MiB, has ${Math.round(after / 1024)} MiB)\n`,
+    `${watchers.length} idle streams, ${readWorkers} read workers: ${each(after)} kB of resident memory each (${each(untouched)} ` +
+      `kB before garbage collection; total ${Math.round(before / 1024)} MiB before, ${Math.round(after / 1024)} ` +
+      'MiB after)\n',
   );
   close(watchers);
   await wait(2_000);
 }
 
 const { PRIORITY_HIGH, PRIORITY_NORMAL } = constants.priority;
-/** Whether this account may put a process before others. */
+/** Whether this process was allowed to raise its priority. */
 let isFirst = false;
 
-/** Real clients have their own machines. Here all of them share one process, which must not wait behind the nodes. */
+/**
+ * Real clients run on their own machines. Here they share one process, which must not wait for the nodes to yield the
+ * CPU.
+ */
 async function asIfAlone<T>(clients: () => Promise<T>): Promise<T> {
   try {
     setPriority(PRIORITY_HIGH);
     isFirst = true;
   } catch {
-    // An ordinary account: the nodes and the clients wait for each other, and the figures say so.
+    // Unprivileged user: clients and nodes compete for the CPU, and the report says so.
   }
   try {
     return await clients();
   } finally {
-    // The nodes that are started next would inherit it.
+    // Reset the priority, or nodes started later would inherit it.
     if (isFirst) setPriority(PRIORITY_NORMAL);
   }
 }
@@ -155,7 +163,7 @@ async function propagation(
     const answer = await fetch(`${url}${configs}/config-0`, { method: 'PUT', headers, body });
     const { version } = (await answer.json()) as { version: number };
     for (const deadline = sentAt + 10_000; watchers.some((one) => one.version < version); await wait(5))
-      if (performance.now() > deadline) throw new Error('a watcher was not told within 10 s');
+      if (performance.now() > deadline) throw new Error('a watcher received no event within 10 s');
     const times = counted.map(({ toldAt }) => toldAt - sentAt);
     all.push(...times);
     lasts.push(Math.max(...times));
@@ -186,7 +194,7 @@ async function main(): Promise<void> {
     try {
       const [first] = cluster.nodes as [NodeProcess];
       const prepared = await prepare(first, 1);
-      const name = `${watching} watchers on three nodes: those of the other two`;
+      const name = `${watching} watchers on three nodes (the two that did not get the write)`;
       const isOther = (nodeUrl: string): boolean => nodeUrl !== prepared.url;
       rows.push(await asIfAlone(() => propagation(name, cluster.urls, prepared, isOther)));
     } finally {
@@ -196,11 +204,11 @@ async function main(): Promise<void> {
     await node.stop();
     rmSync(directory, { recursive: true, force: true });
   }
-  const head = ['from the sending of a write to the event, ms', 'p50', 'p99', 'p50 of the last', 'p99 of the last'];
+  const head = ['write to event, ms', 'p50', 'p99', 'p50, last watcher', 'p99, last watcher'];
   printTable(head, rows);
   const priority = isFirst
-    ? 'The process of the clients went before the nodes'
-    : 'Clients and nodes waited for each other';
+    ? 'Clients ran at a higher priority than the nodes'
+    : 'Clients and nodes ran at the same priority';
   process.stdout.write(`${priority}; load average ${loadavg()[0]?.toFixed(1)}.\n`);
 }
 

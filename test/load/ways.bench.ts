@@ -11,14 +11,14 @@ import { OurCluster } from './our-cluster';
 import { memoryMb } from './process-memory';
 
 /**
- * Both ways to run three nodes, in one run and in turn, on the same disk: each with a log and a PostgreSQL of its own
- * (Raft), and all on one PostgreSQL with a synchronous standby. Updates and reads spread over the nodes, memory, and the
- * processor time of all processes, those of the databases among them.
- * `npm run bench:ways [-- rounds seconds]`
+ * Compares the two consensus modes on three nodes, alternating in one run on the same disk: Raft, where each node has
+ * its own log and PostgreSQL, and one shared PostgreSQL with a synchronous standby. Reports updates and reads spread
+ * across the nodes, memory, and the CPU time of all processes including the databases. `npm run bench:ways [-- rounds
+ * seconds]`
  */
 const [rounds = '5', seconds = '5'] = process.argv.slice(2);
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
-/** V8 goes on compiling for some 40 s under load. */
+/** V8 keeps optimizing for about 40 s under load. */
 const warmUpRounds = 3;
 
 const ways = ['Raft', 'PostgreSQL'] as const;
@@ -32,7 +32,7 @@ type Load = keyof typeof loads;
 
 interface Running {
   readonly loads: HttpLoads;
-  /** The nodes, and the servers that they do not start themselves. */
+  /** The nodes, plus any database servers that they do not start themselves. */
   readonly pids: readonly number[];
 }
 
@@ -64,8 +64,9 @@ async function measure(running: Readonly<Record<Way, Running>>): Promise<Readonl
 }
 
 /**
- * Gives what these processes started the priority of this one. Linux divides processor time between sessions, and every process of a
- * PostgreSQL begins one, at the usual priority. So a benchmark that was given another one would measure how its databases starve.
+ * Gives these processes and their descendants the priority of this process. Linux divides CPU time between sessions,
+ * and every PostgreSQL process starts a new session at the default priority. Without this, a benchmark run at another
+ * priority would starve its databases.
  */
 function sharePriority(pids: readonly number[]): void {
   const nice = niceOf('self');
@@ -74,7 +75,7 @@ function sharePriority(pids: readonly number[]): void {
     if ((niceOf(pid) ?? nice) !== nice) writeFileSync(`/proc/${pid}/autogroup`, nice);
 }
 
-/** Undefined where sessions have no priority, and for a process that has ended. */
+/** Returns undefined if autogroups are unavailable or the process has exited. */
 function niceOf(pid: number | 'self'): string | undefined {
   try {
     return /nice (-?\d+)/.exec(readFileSync(`/proc/${pid}/autogroup`, 'utf8'))?.[1];
@@ -83,7 +84,7 @@ function niceOf(pid: number | 'self'): string | undefined {
   }
 }
 
-/** By round, because what else the machine does falls on both ways alike. */
+/** Computes ratios per round, because background load affects both modes equally. */
 function ratiosOf(results: Readonly<Record<string, readonly Figures[]>>, load: Load): readonly string[] {
   const [raft, shared] = ways.map((way) => results[`${load}, ${way}`]!) as [readonly Figures[], readonly Figures[]];
   const ratio = (of: (figures: Figures) => number): string =>
@@ -113,7 +114,7 @@ async function main(): Promise<void> {
     );
     print('');
     printTable(
-      ['memory of all processes, MB', 'at rest', 'after the load'],
+      ['memory of all processes, MB', 'idle', 'after the load'],
       ways.map((way, place) => [way, ...[atRest, afterwards].map((each) => each[place]!.toFixed(0))]),
     );
   } finally {

@@ -9,8 +9,8 @@ import { document, json, password, prepare } from './http-target';
 import { printTable, quantilesOf } from './load-run';
 
 /**
- * How long receivers wait for a change, without and with one among them that never answers.
- * `npm run bench:webhooks [-- seconds changes-per-second]`
+ * Measures webhook delivery latency, with and without a receiver that never responds. `npm run bench:webhooks [--
+ * seconds changes-per-second]`
  */
 const [seconds = 10, perSecond = 50] = process.argv.slice(2).map(Number);
 const configs = 16;
@@ -22,7 +22,7 @@ async function addWebhook({ url, configs: path, authorization }: Target, receive
   if (!answer.ok) throw new Error(`${answer.status} ${await answer.text()}`);
 }
 
-/** Milliseconds from the answer of each change to its message, for each receiver. */
+/** Returns the milliseconds from each change's response to its delivery, for every receiver. */
 async function delays(target: Target, receivers: readonly WebhookReceiver[]): Promise<readonly number[]> {
   const { url, configs: path, authorization } = target;
   const answeredAt = new Map<number, number>();
@@ -47,7 +47,7 @@ async function delays(target: Target, receivers: readonly WebhookReceiver[]): Pr
   await Promise.all(changes);
   const wanted = changes.length * receivers.length;
   for (let patience = 300; told.length < wanted && patience > 0; patience--) await wait(100);
-  if (told.length !== wanted) throw new Error(`${told.length} messages came, and not ${wanted}`);
+  if (told.length !== wanted) throw new Error(`expected ${wanted} deliveries, but got ${told.length}`);
   return told.map(({ index, at }) => Math.max(0, at - (answeredAt.get(index) ?? Number.NaN)));
 }
 
@@ -64,12 +64,12 @@ async function main(): Promise<void> {
     const without = quantilesOf(await delays(target, receivers));
     await addWebhook(target, hanging);
     const beside = quantilesOf(await delays(target, receivers));
-    if (hanging.received.length === 0) throw new Error('the receiver that never answers was not asked');
+    if (hanging.received.length === 0) throw new Error('the hanging receiver got no delivery');
     printTable(
-      ['from a change to its message', 'p50 ms', 'p99 ms'],
+      ['change to delivery', 'p50 ms', 'p99 ms'],
       [
         ['three receivers', without(0.5).toFixed(0), without(0.99).toFixed(0)],
-        ['the same, beside one that never answers', beside(0.5).toFixed(0), beside(0.99).toFixed(0)],
+        ['plus one hanging receiver', beside(0.5).toFixed(0), beside(0.99).toFixed(0)],
       ],
     );
   } finally {

@@ -5,7 +5,7 @@ import { DocumentationPage, withoutChromium } from '../support/documentation-pag
 import { describeUnless, installedByGate } from '../support/lacking';
 import { NodeProcess } from '../support/node-process';
 
-describeUnless(installedByGate(withoutChromium), 'a newcomer at /docs', () => {
+describeUnless(installedByGate(withoutChromium), 'the API documentation at /docs', () => {
   const dataDir = mkdtempSync(join(tmpdir(), 'config-guardian-browser-'));
   let node: NodeProcess;
   let docs: DocumentationPage;
@@ -21,7 +21,7 @@ describeUnless(installedByGate(withoutChromium), 'a newcomer at /docs', () => {
     rmSync(dataDir, { recursive: true, force: true });
   });
 
-  it('is told how to log in, and makes a config by clicking alone', async () => {
+  it('explains how to log in, and lets a new user create a config in the browser', async () => {
     expect(docs.page.url()).toBe(`${node.url}/docs`);
     expect(await docs.page.title()).toBe('Config Guardian API');
     const introduction = await docs.page.locator('.information-container').innerText();
@@ -58,16 +58,16 @@ describeUnless(installedByGate(withoutChromium), 'a newcomer at /docs', () => {
     expect(docs.complaints).toEqual([]);
   });
 
-  it('shows an operation on two screens, with all that can be sent and answered', async () => {
+  it("fits an operation's requests and responses on two screens", async () => {
     await docs.page.reload();
-    // It has the longest examples.
+    // This operation has the longest examples.
     const operation = docs.page.locator('[id$="-createChangeset"].opblock');
     await operation.locator('.opblock-summary-control').click();
     await operation.getByText('outcome-unknown').waitFor();
     expect((await operation.boundingBox())?.height).toBeLessThan(2 * (docs.page.viewportSize()?.height ?? 0));
   });
 
-  it('finds an operation by any word, and is still logged in after a reload', async () => {
+  it('filters operations by any word, and stays logged in after a reload', async () => {
     await docs.page.reload();
     const operations = docs.page.locator('.opblock');
     await operations.first().waitFor();

@@ -10,7 +10,7 @@ import { signInAtProvider, stayOnThisMachine } from '../support/provider-pages';
 import { adminEmail, adminPassword } from '../support/remote-world';
 import { SharedReplicas } from '../support/shared-replicas';
 
-describeConsole("signing in to the console with the company's account, on more than one node", () => {
+describeConsole('console SSO across several nodes', () => {
   let company: CompanyAccounts;
   let browser: Browser;
   beforeAll(async () => {
@@ -31,7 +31,7 @@ describeConsole("signing in to the console with the company's account, on more t
     await user.close();
   }
 
-  it('is finished by another node, which gives the groups of that moment their roles', async () => {
+  it("completes on a different node, and maps the user's current groups to roles", async () => {
     const replicas = await SharedReplicas.start(2, company.variables);
     try {
       const [one, other] = replicas.nodes as [NodeProcess, NodeProcess];
@@ -42,7 +42,7 @@ describeConsole("signing in to the console with the company's account, on more t
       company.serve(one);
       await signIn(login, 'shop', `/projects/${id}/members`, () => company.serve(other));
       company.provider.accounts.set(login, { email, groups: ['others'] });
-      await signIn(login, 'There is no such project', `/projects/${id}/members`, () => company.serve(one));
+      await signIn(login, 'Project not found', `/projects/${id}/members`, () => company.serve(one));
       company.provider.accounts.set(login, { email, groups: ['developers'] });
       await signIn(login, 'shop', `/projects/${id}/members`);
     } finally {
@@ -50,7 +50,7 @@ describeConsole("signing in to the console with the company's account, on more t
     }
   });
 
-  it.each([-5, 5])('works although the clock of the node is %i minutes ahead', async (minutes) => {
+  it.each([-5, 5])("works when the node's clock is %i minutes ahead", async (minutes) => {
     const directory = temporaryDirectory();
     const node = await NodeProcess.onTestServer(
       join(directory.path, 'data'),

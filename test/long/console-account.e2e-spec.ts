@@ -13,7 +13,7 @@ import { aWorld } from '../support/world';
 
 const group = 'shop/developers';
 
-describeConsole("signing in to the console with the company's account", () => {
+describeConsole('console SSO', () => {
   let company: CompanyAccounts;
   let world: World;
   let browser: Browser;
@@ -58,101 +58,101 @@ describeConsole("signing in to the console with the company's account", () => {
     await leave().waitFor();
   }
 
-  it('says what to do while the provider is away, when administrators can use their password', async () => {
+  it('explains an identity provider outage, during which administrators can use their password', async () => {
     company.provider.failure = 503;
     await user.open('/cluster');
     await leave().click();
-    await page.getByText('Example does not answer').waitFor();
+    await page.getByText('Example is not responding').waitFor();
     expect(await user.hindrancesEverywhere()).toEqual([]);
     await button('Use a password').click();
-    await page.getByLabel('E-mail').fill(world.admin.email);
+    await page.getByLabel('Email').fill(world.admin.email);
     await password().fill(world.admin.password);
     await button('Sign in').click();
     await heading('Cluster').waitFor();
     expect(user.complaints).toEqual([]);
   });
 
-  it('leads somebody new to the page that they wanted, with what their groups may now', async () => {
+  it('takes a new user to the requested page, with the current roles of their groups', async () => {
     const { login, email } = company.aPerson({ groups: [group] });
     const admin = await ConsoleUser.with(browser, company.url);
     await admin.page.goto(`${company.url}/console${members}`);
     await button('Use a password', admin.page).click();
-    await admin.page.getByLabel('E-mail').fill(world.admin.email);
+    await admin.page.getByLabel('Email').fill(world.admin.email);
     await admin.page.getByLabel('Password', { exact: true }).fill(world.admin.password);
     await button('Sign in', admin.page).click();
     await admin.page.getByLabel('Add a group').fill(group);
     await button('Add group', admin.page).click();
-    await admin.page.getByRole('combobox', { name: `Role of the group ${group}` }).click();
+    await admin.page.getByRole('combobox', { name: `Role of group ${group}` }).click();
     await admin.page.getByRole('option', { name: /^editor/ }).click();
-    await admin.page.getByText(`The group ${group} is editor now.`).waitFor();
+    await admin.page.getByText(`Group ${group} now has the editor role.`).waitFor();
     expect(await admin.hindrancesEverywhere()).toEqual([]);
 
     await user.open(members);
     await signIn(login);
-    await page.getByText(`You are editor here by your group ${group}.`).waitFor();
+    await page.getByText(`You have the editor role through the group ${group}.`).waitFor();
     expect(new URL(page.url()).pathname).toBe(`/console${members}`);
 
     await button(`Remove ${group}`, admin.page).click();
     await button('Remove', admin.page.getByRole('dialog')).click();
-    await admin.page.getByText(`The group ${group} has no role here any more.`).waitFor();
+    await admin.page.getByText(`Removed group ${group}.`).waitFor();
     await page.reload();
-    await page.getByText('There is no such project').waitFor();
+    await page.getByText('Project not found').waitFor();
     expect([...admin.complaints]).toEqual([]);
     await admin.close();
     expect((await world.asAdmin('get', `/v1/users?q=${email}`)).body.items).toHaveLength(1);
   });
 
-  it('keeps a message about a group with the longest name on the page', async () => {
+  it('keeps a notification about a maximum-length group name within the viewport', async () => {
     const longest = 'g'.repeat(250);
     await user.open(members);
     await button('Use a password').click();
-    await page.getByLabel('E-mail').fill(world.admin.email);
+    await page.getByLabel('Email').fill(world.admin.email);
     await password().fill(world.admin.password);
     await button('Sign in').click();
     await page.getByLabel('Add a group').fill(longest);
     await button('Add group').click();
-    const { x, width } = (await button('Close message').boundingBox()) ?? { x: NaN, width: NaN };
+    const { x, width } = (await button('Dismiss').boundingBox()) ?? { x: NaN, width: NaN };
     expect(x + width).toBeLessThanOrEqual(page.viewportSize()?.width ?? 0);
-    await page.getByText(`The group ${longest} is viewer now.`).waitFor();
+    await page.getByText(`Group ${longest} now has the viewer role.`).waitFor();
   });
 
-  it('asks somebody who was here before for the password once, and keeps their roles', async () => {
+  it('asks an existing user for their password once, and keeps their roles', async () => {
     const { login, email } = company.aPerson();
     const before = { email, password: 'correct horse battery' };
     await world.asAdmin('post', '/v1/users').send(before).expect(201);
     await world.asAdmin('post', `/v1/projects/${project.id}/roles`).send({ email, role: 'editor' }).expect(201);
     await user.open(members);
     await signIn(login);
-    await heading('You have a user here already').waitFor();
+    await heading('Link your existing account').waitFor();
     expect(await user.hindrancesEverywhere()).toEqual([]);
     await password().fill('wrong');
-    await button('Go on with Example').click();
-    await page.getByText('This is not the password').waitFor();
+    await button('Continue with Example').click();
+    await page.getByText('Incorrect password').waitFor();
     await password().fill(before.password);
-    await button('Go on with Example').click();
+    await button('Continue with Example').click();
     await allowOfflineAccess(page);
     await heading('Members').waitFor();
     await page.getByRole('cell', { name: email }).waitFor();
     expect(new URL(page.url()).pathname).toBe(`/console${members}`);
   });
 
-  it('ends in both tabs, and comes back in both', async () => {
+  it('signs out and back in across two tabs', async () => {
     const { login } = company.aPerson();
     await user.open('/schemas');
     await signIn(login);
     await heading('Schemas').waitFor();
     const other = await user.anotherTab('/account');
-    await heading('My logins', other).waitFor();
+    await heading('Sessions and tokens', other).waitFor();
     await signOut();
-    await other.getByText('You have signed out in another tab').waitFor();
+    await other.getByText('You signed out in another tab').waitFor();
     await leave(other).click();
     await allowOfflineAccess(other);
-    await heading('My logins', other).waitFor();
+    await heading('Sessions and tokens', other).waitFor();
     await button('Your account').waitFor();
     expect(user.complaints).toEqual([]);
   });
 
-  it('asks above the page when the login has ended elsewhere, and goes on there', async () => {
+  it('shows a sign-in dialog when the session is revoked elsewhere, and preserves the page', async () => {
     const { login } = company.aPerson();
     await user.open('/new-schema');
     await signIn(login);
@@ -160,12 +160,12 @@ describeConsole("signing in to the console with the company's account", () => {
     const { accessToken } = await company.loginOf(login);
     await world.as({ accessToken }, 'post', '/v1/auth/sessions/end').send({}).expect(204);
     await button('Search Ctrl K').click();
-    await page.getByLabel('Find configs, projects, schemas and screens').fill('anything');
-    await heading('Your login has ended').waitFor();
+    await page.getByLabel('Search configs, projects, schemas and screens').fill('anything');
+    await heading('Your session has expired').waitFor();
     const [tab] = await Promise.all([page.waitForEvent('popup'), leave().click()]);
     await allowOfflineAccess(tab);
     await heading('You are signed in', tab).waitFor();
-    await heading('Your login has ended').waitFor({ state: 'hidden' });
+    await heading('Your session has expired').waitFor({ state: 'hidden' });
     await page.keyboard.press('Escape');
     expect(await page.getByLabel('Name', { exact: true }).inputValue()).toBe('half a name');
   });
@@ -173,7 +173,7 @@ describeConsole("signing in to the console with the company's account", () => {
   describe('for `cg login`', () => {
     const fetchLogin = (more: object) => world.http('post', '/v1/auth/exchange').send(more);
 
-    it('brings the answer to the program on this machine, after the login', async () => {
+    it('redirects the grant to a local CLI after sign-in', async () => {
       const { secret, code } = newProgramCode();
       const program = createServer().listen(0, '127.0.0.1');
       await once(program, 'listening');
@@ -186,26 +186,26 @@ describeConsole("signing in to the console with the company's account", () => {
       const { login, email } = company.aPerson();
       await user.open(`/cg?code=${code}&machine=ada-laptop&port=${(program.address() as AddressInfo).port}`);
       await signIn(login);
-      await heading('Let cg on this machine log in as you?').waitFor();
+      await heading('Authorize cg on this machine?').waitFor();
       await page.getByText('ada-laptop').waitFor();
       expect(await user.hindrancesEverywhere()).toEqual([]);
-      await button('Yes, log in').click();
+      await button('Authorize').click();
       const answer = (await answered).searchParams.get('answer');
       expect((await fetchLogin({ secret, answer }).expect(200)).body.user.email).toBe(email);
       program.closeAllConnections();
       program.close();
     });
 
-    it('takes a typed code for a program on another machine', async () => {
+    it('accepts a typed code for a CLI on another machine', async () => {
       const { secret, code } = newProgramCode();
       const { login, email } = company.aPerson();
       await user.open('/cg?machine=build-7');
       await signIn(login);
-      await page.getByText('Has somebody sent you a code?').waitFor();
+      await page.getByText('Did someone send you this code?').waitFor();
       expect(await user.hindrancesEverywhere()).toEqual([]);
       await page.getByRole('textbox', { name: 'Code' }).fill(code.toUpperCase().replace(/(.{5})(?=.)/g, '$1-'));
-      await button('Log in').click();
-      await heading('cg may log in now').waitFor();
+      await button('Authorize').click();
+      await heading('cg is authorized').waitFor();
       expect((await fetchLogin({ secret }).expect(200)).body.user.email).toBe(email);
       expect(user.complaints).toEqual([]);
     });

@@ -17,11 +17,11 @@ const rules = {
     list: { type: 'array' },
   },
 };
-/** JavaScript would write both numbers in another way. */
+/** JavaScript would print both numbers differently. */
 const exact = '"id":9223372036854775807,"rate":1.0';
 const content = `{${exact},"port":8080,"host":"a","list":[1,2,3]}`;
 
-describeConsole('the editor of the web console', () => {
+describeConsole("the console's editor", () => {
   let world: World;
   let browser: Browser;
   let user: ConsoleUser;
@@ -60,7 +60,7 @@ describeConsole('the editor of the web console', () => {
     api = `/v1${path}`;
   });
 
-  it('leaves the numbers beside a member as they are that is changed as text', async () => {
+  it('preserves neighbouring numbers when a field is edited as JSON', async () => {
     await user.open(`${path}?tab=json`);
     await page.getByText('8080').dblclick();
     await page.keyboard.type('9090');
@@ -70,7 +70,7 @@ describeConsole('the editor of the web console', () => {
     expect(user.complaints).toEqual([]);
   });
 
-  it('marks the line in which the node finds a mistake, and says there what is wrong', async () => {
+  it('marks the line with a validation error and shows the message there', async () => {
     await user.open(`${path}?tab=json`);
     await page.getByText('8080').dblclick();
     await page.keyboard.type('99999');
@@ -78,11 +78,11 @@ describeConsole('the editor of the web console', () => {
     await page.locator('.cm-line', { has: mark, hasText: '"port": 99999,' }).waitFor();
     await mark.hover();
     await page.getByText('must be at most 65535, is 99999').waitFor();
-    await page.getByText('Mend what is wrong first').waitFor();
+    await page.getByText('Fix the errors first').waitFor();
     expect(user.complaints).toEqual([]);
   });
 
-  it('takes no letter from somebody who types into a schema before the page knows who they are', async () => {
+  it("loses no keystrokes typed into a schema before the user's permissions load", async () => {
     const { id, name } = await world.aSchema(rules);
     let tell = (): void => undefined;
     const told = new Promise<void>((resolve) => (tell = resolve));
@@ -103,11 +103,11 @@ describeConsole('the editor of the web console', () => {
     expect(user.complaints).toEqual([]);
   });
 
-  it('leaves what is half typed with its own row when others go and move', async () => {
+  it('keeps incomplete input with its row when other rows are removed or moved', async () => {
     await user.open(path);
     await field(page, 'list 2').fill('-');
-    await page.getByText('Until it is a number, the value stays 2').waitFor();
-    await page.getByText('Finish what you have begun to type').waitFor();
+    await page.getByText('Not a number. The value is still 2').waitFor();
+    await page.getByText('Some fields have incomplete input').waitFor();
     expect(await page.getByText('No changes').count()).toBe(0);
     await page.getByRole('button', { name: 'Remove list 1' }).press('Enter');
     expect(await inFocus()).toBe('Remove list 1');
@@ -121,10 +121,10 @@ describeConsole('the editor of the web console', () => {
     expect(await stored()).toBe(content.replace('[1,2,3]', '[3,-5]'));
   });
 
-  it('says why nothing can be published, and leads to what is wrong', async () => {
+  it('explains why publishing is disabled, and jumps to the error', async () => {
     await user.open(path);
     await field(page, 'port').fill('99999');
-    await page.getByText('Mend what is wrong first').waitFor();
+    await page.getByText('Fix the errors first').waitFor();
     await field(page, 'host').focus();
     await page.getByRole('button', { name: '1 error' }).click();
     await page.keyboard.press('End');
@@ -134,7 +134,7 @@ describeConsole('the editor of the web console', () => {
     expect(await stored()).toBe(content.replace('8080', '9999'));
   });
 
-  it('publishes once when the answer breaks off in the middle', async () => {
+  it('publishes once when the response is cut off', async () => {
     let isBroken = false;
     const between = createServer((asked, answer) => {
       const { method, headers, url = '' } = asked;
@@ -144,7 +144,7 @@ describeConsole('the editor of the web console', () => {
         isBroken = true;
         told.once('data', (part: Buffer) => answer.write(part.subarray(0, 20), () => answer.destroy()));
       });
-      // What the page gives up, and streams that end with it.
+      // Handle requests that the page aborts, and streams that end with it.
       passed.on('error', () => answer.destroy());
       answer.on('close', () => passed.destroy());
       asked.pipe(passed);
@@ -164,7 +164,7 @@ describeConsole('the editor of the web console', () => {
     between.close();
   });
 
-  it('learns of what was published after it has read the config, and before it hears of changes', async () => {
+  it('picks up a version published between loading the config and starting the watch', async () => {
     await page.route(
       '**/watch',
       async (route) => {
@@ -182,28 +182,28 @@ describeConsole('the editor of the web console', () => {
     expect(await field(page, 'port').inputValue()).toBe('1');
   });
 
-  it('takes no letter from somebody who types while the login ends', async () => {
+  it('loses no keystrokes when the session expires while typing', async () => {
     const somebody = await ConsoleUser.with(browser, world.url);
     const { page: own, context } = somebody;
     await own.clock.install();
     await somebody.signIn(world.admin, path);
     await field(own, 'host').fill('');
     await context.clearCookies();
-    // From here on the page's time passes only as it is told: a busy machine makes no pause between two letters.
+    // Pause the page's clock, so that a busy machine cannot look like a pause in typing.
     await own.clock.pauseAt(Date.now() + accessTokenMs);
     for (const letter of 'slowly') {
       await own.keyboard.type(letter);
-      // So long that the node is asked about each.
+      // Long enough for each keystroke to trigger validation.
       await own.clock.runFor(500);
     }
     expect(await field(own, 'host').inputValue()).toBe('slowly');
     await own.clock.resume();
-    await own.getByText('Your login has ended').waitFor();
+    await own.getByText('Your session has expired').waitFor();
     expect(await field(own, 'host').inputValue()).toBe('slowly');
     await somebody.close();
   });
 
-  it('opens documents of all schemas of schemastore.org, and changes nothing by that', async () => {
+  it('opens a document for every schemastore.org schema without changing it', async () => {
     for (const { name, text, documents } of storedSchemas()) {
       const { body: schema } = await world
         .asAdmin('post', '/v1/schemas')

@@ -10,12 +10,12 @@ import { eventually } from '../support/eventually';
 
 const key = 'typed';
 const admin = { email: adminEmail, password: adminPassword };
-/** Slow enough that what happens meanwhile happens between two letters. */
+/** Slow enough for the outages to happen between two keystrokes. */
 const pace = { delay: 40 };
 // A busy machine needs minutes for three nodes and a browser.
 jest.setTimeout(900_000);
 
-describeConsole('somebody who types into the console of a group of three', () => {
+describeConsole('typing in the console of a three-node cluster', () => {
   let browser: Browser;
   beforeAll(async () => {
     browser = await launchChromium();
@@ -27,7 +27,7 @@ describeConsole('somebody who types into the console of a group of three', () =>
     return (items as readonly { content: { text: string } }[]).map(({ content }) => content.text);
   };
 
-  it('loses no letter while their node stops, the leader changes, and both others are gone', () =>
+  it('loses no keystrokes through a node restart, a leader change and loss of quorum', () =>
     withCluster({ size: 3 }, async (cluster) => {
       const { projectId, schemaId } = await aPlace(cluster.admin, 'outages', [key]);
       const body = { key, schemaId, content: { text: '' } };
@@ -37,7 +37,7 @@ describeConsole('somebody who types into the console of a group of three', () =>
       const { page } = user;
       await user.signIn(admin, `/projects/${projectId}/configs/${key}`);
       const text = field(page, 'text');
-      const away = page.getByText('This node does not answer');
+      const away = page.getByText('This node is not responding');
       await text.waitFor();
 
       await Promise.all([text.pressSequentially('the node stops, ', pace), own.kill()]);
@@ -48,8 +48,8 @@ describeConsole('somebody who types into the console of a group of three', () =>
       const next = cluster.nodes.find((node) => node !== own && node !== leader);
       await Promise.all([
         text.pressSequentially('another one leads; ', pace),
-        // Meanwhile the leader may have become another by itself.
-        eventually('another one leads', async () => {
+        // Leadership may have changed on its own in the meantime.
+        eventually('leadership has moved', async () => {
           if ((await cluster.leaderNow()) === next) return true;
           const transfer = cluster.admin.do('POST', '/v1/cluster/leader/transfer', { to: next?.id });
           return transfer.then(() => true as const).catch(() => undefined);
@@ -57,20 +57,20 @@ describeConsole('somebody who types into the console of a group of three', () =>
       ]);
       expect(await text.inputValue()).toBe('the node stops, and comes back; another one leads; ');
 
-      // The one who decides is gone in the moment in which it is asked.
+      // Kill the leader just as it receives the write.
       await page.getByRole('button', { name: 'Review' }).click();
       await Promise.all([next?.kill(), page.getByRole('button', { name: 'Publish', exact: true }).click()]);
       await page.getByText('Version 2 published').waitFor();
       await text.fill('and on');
       await publish(page);
 
-      // The one that was killed stays away. Without the third one too, their node has no majority.
+      // The killed node stays down, so killing the third leaves the user's node without a quorum.
       const third = cluster.nodes.find((node) => node !== own && node !== next);
       await third?.kill();
-      const alone = page.getByText('no connection to a majority');
+      const alone = page.getByText('cannot reach a quorum');
       await alone.waitFor();
       await text.fill('typed alone');
-      await page.getByText('The node cannot take changes now').first().waitFor();
+      await page.getByText('The node is not accepting changes right now').first().waitFor();
       expect(await page.getByRole('button', { name: 'Review' }).isDisabled()).toBe(true);
       await page.reload();
       await page.getByText('Version 3 by').waitFor();
@@ -88,7 +88,7 @@ describeConsole('somebody who types into the console of a group of three', () =>
         'the node stops, and comes back; another one leads; ',
         '',
       ]);
-      // Browsers note each request that an outage has failed.
+      // The browser logs every request that failed during an outage.
       expect(user.complaints.filter((each) => !each.startsWith('Failed to load resource'))).toEqual([]);
       await user.close();
     }));

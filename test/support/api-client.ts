@@ -8,18 +8,18 @@ export interface Answer<Body = Record<string, unknown>> {
   readonly headers: Headers;
 }
 
-/** A client of a node in another process, which may die while it answers. */
+/** An HTTP client for a node in another process, which may die mid-response. */
 export class ApiClient {
   #token = '';
 
   constructor(readonly url: string) {}
 
-  /** The value of the Authorization header after the login. */
+  /** The Authorization header value, once logged in. */
   get authorization(): string {
     return `Bearer ${this.#token}`;
   }
 
-  /** Rejects if the answer is incomplete, or differs from the OpenAPI document. */
+  /** Rejects if the response is incomplete or does not match the OpenAPI document. */
   async send<Body = Record<string, unknown>>(
     method: string,
     path: string,
@@ -43,7 +43,7 @@ export class ApiClient {
     return { status, body: (text === '' ? {} : JSON.parse(text)) as Body, headers: answer.headers };
   }
 
-  /** Rejects unless the request succeeds. */
+  /** Like `send`, but returns the body and rejects unless the request succeeds. */
   async ask<Body = Record<string, unknown>>(method: string, path: string, body?: unknown): Promise<Body> {
     const answer = await this.send<Body>(method, path, body);
     if (answer.status >= 300) throw new Error(`${method} ${path}: ${answer.status} ${JSON.stringify(answer.body)}`);

@@ -2,10 +2,10 @@ import { once } from 'node:events';
 import type { AddressInfo, Server, Socket } from 'node:net';
 import { connect, createServer } from 'node:net';
 
-/** One address in front of nodes that come later, as a balancer has it. */
+/** A TCP load balancer whose address is known before the nodes behind it start. */
 export class Balancer {
   readonly #sockets = new Set<Socket>();
-  /** The nodes that take connections in turn. */
+  /** The nodes that receive connections, round-robin. */
   urls: readonly string[] = [];
   #next = 0;
 

@@ -3,7 +3,10 @@ import { systemThreadId, ThreadClock } from '../../apps/server/src/common/thread
 
 const clock = new ThreadClock(systemThreadId());
 
-/** Computes or sleeps in each phase for the given time; in an infinite one it fills the memory. */
+/**
+ * For each phase, computes for the given milliseconds, sleeps if they are negative, or exhausts memory if they are
+ * infinite.
+ */
 answerRequests(async (phases: readonly number[], nextPhase) => {
   for (const [phase, milliseconds] of phases.entries()) {
     if (phase > 0) nextPhase();

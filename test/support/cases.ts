@@ -1,2 +1,2 @@
-/** How many generated cases a test runs: `inGate` in the gate, and `CASES` times as many where that is set. */
+/** The number of generated cases that a test runs: `baseCount`, multiplied by `CASES` if that is set. */
 export const cases = (inGate: number): number => inGate * Number(process.env.CASES ?? 1);

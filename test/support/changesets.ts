@@ -8,7 +8,7 @@ import type { Session, TestProject, TestSchema, World } from './world';
 
 export type Item = Readonly<Record<string, unknown>>;
 
-/** Requests about changesets to one node. */
+/** A changeset API client for one node. */
 export class Changesets {
   constructor(
     readonly world: World,
@@ -32,8 +32,7 @@ export class Changesets {
   }
 
   /**
-   * Proposes a changeset that passed the check, but whose configs were changed before it was applied. Resolves with its
-   * id.
+   * Proposes a changeset that passed validation but lost a race, so that it is rejected on apply. Resolves with its ID.
    */
   async beaten(...projects: readonly TestProject[]): Promise<string> {
     const id = randomUUID();

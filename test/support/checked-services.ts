@@ -14,7 +14,9 @@ import { aConfigMachine, aContext, consensusOf } from './config-machine';
 import { secretsOf } from './machine-secrets';
 import type { MachineWithLog } from './state-machine';
 
-/** For all services here. `closeValidator` ends its threads after the tests of a file; the next file gets another one. */
+/**
+ * Shared by all services here. `closeValidator` stops its threads after a test file, and the next file gets a new one.
+ */
 export let validator = new SchemaValidator();
 
 export async function closeValidator(): Promise<void> {
@@ -24,7 +26,7 @@ export async function closeValidator(): Promise<void> {
 }
 const environment = parseEnvironment({ MAX_CONTENT_BYTES: '1KiB' });
 
-/** The services on one state machine. `beforeApply` runs between the check of a proposal and its application. */
+/** Builds the services on one state machine. `beforeApply` runs between validating a proposal and applying it. */
 export function services(
   machine: MachineWithLog,
   beforeApply: (round: number) => Promise<unknown> | undefined = () => undefined,

@@ -1,4 +1,4 @@
-/** The built server on a machine whose clock is ahead by `CLOCK_AHEAD_MS`. */
+/** Runs the built server with its clock ahead by `CLOCK_AHEAD_MS`. */
 const { join } = require('node:path');
 
 const right = Date.now;

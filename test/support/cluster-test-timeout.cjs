@@ -1,2 +1,5 @@
-/** Longer than all that one test of a cluster waits for: whatever hangs is named by the wait that gives up first. */
+/**
+ * Longer than all the waits of one cluster test together, so that a hang is reported by the specific wait that times
+ * out.
+ */
 jest.setTimeout(3_600_000);

@@ -2,22 +2,24 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 
-/** `NODE_OPTIONS` that make a process collect its garbage on SIGUSR2. Only then does its memory show what it uses. */
+/**
+ * `NODE_OPTIONS` that make a process run garbage collection on SIGUSR2. Only then does its memory reflect actual use.
+ */
 export const collecting = `--expose-gc --require ${join(process.cwd(), 'test', 'support', 'collect-on-signal.cjs')}`;
 
-/** Enough time to collect a heap of some hundred MB, and for the allocator to return memory to the system. */
+/** Enough time to collect a heap of a few hundred MB, and for the allocator to return memory to the OS. */
 const collectMs = 2_000;
 
-/** Makes these processes, which were started with `collecting`, release unused memory. */
+/** Forces garbage collection in processes that were started with `forcedGcOptions`. */
 export async function collect(pids: readonly number[]): Promise<void> {
   for (const pid of pids) process.kill(pid, 'SIGUSR2');
   await wait(collectMs);
 }
 
-/** The memory of the process that is in RAM, in kB. Throws if there is no /proc, or if the process has ended. */
+/** A process's resident memory in kB. Throws if there is no /proc or the process has exited. */
 export function residentKb(pid: number): number {
   const kilobytes = /^VmRSS:\s+(\d+) kB/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1];
-  // An ended process is listed without this line until its parent has read its exit code.
-  if (kilobytes === undefined) throw new Error(`Process ${pid} has ended.`);
+  // A zombie process is listed without this line.
+  if (kilobytes === undefined) throw new Error(`Process ${pid} has exited.`);
   return Number(kilobytes);
 }

@@ -10,7 +10,7 @@ import { refreshFamilies } from '../../apps/server/src/users/refresh-families.ta
 import { users } from '../../apps/server/src/users/users.table';
 
 type Result = Readonly<Record<string, unknown>>;
-/** The events that a command must emit, in order. If they depend on what it changed, a function returns them. */
+/** The events that a command must emit, in order, or a function that derives them from what it changed. */
 type ExpectedEvents = readonly string[] | ((result: Result, applied: Applied) => readonly string[]);
 
 const projectOf = (item: object | undefined): string => (item as ChangesetItemEntity).projectId;
@@ -22,7 +22,7 @@ const times = (count: unknown, type: string): string[] => Array.from({ length: N
 /** The number of roles that a command removed, in a project and its environments. */
 const revokedRoles = ({ changes }: Applied): number =>
   changes.filter(({ table, after }) => table.name === roles.name && after === undefined).length;
-/** Projects that were deleted at once, hidden, or shown again. */
+/** The number of projects that were removed, soft-deleted or restored. */
 const goneProjects = ({ changes }: Applied): number =>
   changes.filter(({ table, after }) => table.name === deletions.name || (table.name === projects.name && !after))
     .length;
@@ -32,26 +32,26 @@ const endedLogins = ({ changes }: Applied): number =>
   changes.filter(({ table, after }) => table.name === refreshFamilies.name && after === undefined).length;
 
 /**
- * Nothing on a node waits for these changes: the cluster version and tokens are looked up when they are needed, and the
- * leader checks the webhooks regularly.
+ * Nothing on a node reacts to these commands: the cluster version and tokens are looked up on demand, and the leader
+ * polls the webhooks.
  */
 export const commandsWithoutEvents: readonly string[] = [
   ...['cluster.raise-version', 'cluster.succeed'],
   ...['webhook.create', 'webhook.update', 'webhook.delete', 'webhook.rotate-secret', 'webhook.disable'],
   ...['webhook.note-progress', 'webhook.encrypt-urls', 'token.create', 'token.revoke', 'token.note-use'],
-  // Whoever waits for a request looks at its events in the history.
+  // Consumers of change requests read their events from the history.
   ...['request.open', 'request.edit', 'request.approve', 'request.reject', 'request.withdraw', 'request.stop'],
   ...['request.confirm', 'protection.set', 'protection.lift'],
   ...['secret.delete', 'secret.reseal'],
-  // Rights are looked up when they are needed.
+  // Permissions are looked up on demand.
   ...['account.link', 'account.name', 'account.renew', 'account.change-groups', 'account.refuse', 'login-grant.give'],
   ...['account.note-failed-check', 'account.suspend', 'account.resume', 'user.unlink'],
   ...['group-role.set', 'group-role.revoke'],
-  // Nobody has seen it for a day.
+  // These purge resources that were soft-deleted at least a day ago.
   ...['project.remove-part', 'project.remove', 'schema.remove', 'webhook.remove', 'user.remove'],
 ];
 
-/** The events of all other commands. Rows that are deleted in a cascade have no events of their own. */
+/** The events of all other commands. Rows deleted by a cascade emit no events of their own. */
 export const eventsOfCommands: Readonly<Record<string, ExpectedEvents>> = {
   'user.create-first-admin': ({ created }) => (created === true ? ['user.created'] : []),
   'user.create': ['user.created'],
@@ -59,7 +59,7 @@ export const eventsOfCommands: Readonly<Record<string, ExpectedEvents>> = {
   'user.delete': ['user.deleted'],
   'user.restore': ['user.restored'],
   'user.reset-password': ['user.updated'],
-  // A login beyond the limit ends the one that was unused for longest.
+  // A session beyond the limit evicts the least recently used one.
   'session.begin': (_result, applied) => [...times(endedLogins(applied), 'session.ended'), 'session.begun'],
   'account.sign-in': (_result, applied) => [
     ...[...times(createdUsers(applied), 'user.created'), ...times(endedLogins(applied), 'session.ended')],
@@ -72,7 +72,7 @@ export const eventsOfCommands: Readonly<Record<string, ExpectedEvents>> = {
   'project.create': ['project.created'],
   'environment.create': ['project.created'],
   'project.update': ['project.updated'],
-  // Environments go with their project, and come back with it.
+  // Environments are deleted and restored with their project.
   'project.delete': (_result, applied) => times(goneProjects(applied), 'project.deleted'),
   'project.restore': (_result, applied) => times(goneProjects(applied), 'project.restored'),
   'api-key.regenerate': ['api-key.regenerated'],
@@ -90,12 +90,12 @@ export const eventsOfCommands: Readonly<Record<string, ExpectedEvents>> = {
   'config.update': ['config.updated'],
   'config.rollback': ['config.rolled-back'],
   'config.delete': ['config.deleted'],
-  // The configs that refer to it change together.
+  // The configs that reference the secret change together.
   'secret.put': (_result, { changes }) => [
     'secret.put',
     ...(changes.some(({ table }) => table.name === configs.name) ? ['configs.changed'] : []),
   ],
-  // One event for each project, however many of its configs were changed.
+  // One event per project, however many of its configs changed.
   'changeset.apply': (_result, { changes }) =>
     Array.from(
       new Set(
@@ -116,11 +116,11 @@ export const eventsOfCommands: Readonly<Record<string, ExpectedEvents>> = {
   'leadership.transfer': ['leadership.transfer-asked'],
 };
 
-/** The events that the entry must emit. Rejected and repeated commands emit none. */
+/** The events that the entry must emit. Rejected and duplicate commands emit none. */
 function wantedEvents({ type, actor }: Envelope, applied: Applied): readonly object[] {
   const { index, outcome, duplicate } = applied;
   if (duplicate || outcome?.status !== 'applied' || commandsWithoutEvents.includes(type)) return [];
-  const told = eventsOfCommands[type] ?? [`events of ${type} that nobody has written down`];
+  const told = eventsOfCommands[type] ?? [`no expected events are defined for ${type}`];
   const types = typeof told === 'function' ? told((outcome.result ?? {}) as Result, applied) : told;
   return types.map((event) => ({ type: event, index, actorId: actor }));
 }

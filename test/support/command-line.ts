@@ -7,7 +7,7 @@ import { dirname, join } from 'node:path';
 import { shellCode } from '../../apps/cli/src/command-line/signals';
 import type { TestProject, World } from './world';
 
-/** `TEST_CG` names another program to test, such as the one of `npm run build:standalone`. */
+/** `TEST_CG` selects another executable to test, such as the output of `npm run build:standalone`. */
 const program = (): readonly [string, ...string[]] => {
   const { TEST_CG: other } = process.env;
   return other === undefined ? [process.execPath, join(process.cwd(), 'dist', 'apps', 'cli', 'cg.js')] : [other];
@@ -16,13 +16,13 @@ const program = (): readonly [string, ...string[]] => {
 export interface CommandEnd {
   /** The exit code as a shell reports it: 130 after Ctrl-C. */
   readonly code: number;
-  /** The text on stdout. On a terminal it includes that on stderr. */
+  /** Stdout. On a terminal it includes stderr. */
   readonly out: string;
   readonly err: string;
 }
 
 interface TerminalEnd extends CommandEnd {
-  /** Everything that was written, including progress messages that were erased later. */
+  /** The raw output, including progress messages that were later erased. */
   readonly written: string;
 }
 
@@ -37,7 +37,7 @@ export class CommandLine {
 
   constructor(private readonly variables: Variables = {}) {}
 
-  /** A user who is an administrator of the node, with a token. */
+  /** A user who is logged in as the node's administrator with a token. */
   static in(world: World, project?: TestProject): CommandLine {
     const project_ = project && { CG_PROJECT: project.name };
     return new CommandLine({ CG_URL: world.url, CG_TOKEN: world.admin.accessToken, ...project_ });
@@ -47,25 +47,25 @@ export class CommandLine {
     return this.with({}, '', ...given);
   }
 
-  /** Runs `cg` with further variables and a piped input. */
+  /** Runs `cg` with extra variables and piped stdin. */
   with(variables: Variables, input: string, ...given: readonly string[]): Promise<CommandEnd> {
     const child = this.start(given, variables);
     child.stdin?.end(input);
     return endOf(child);
   }
 
-  /** Starts `cg` without waiting for its end. `detached`: without a terminal, even if the tests have one. */
+  /** Starts `cg` without waiting for it to exit. With `detached` it has no terminal, even if the tests have one. */
   start(given: readonly string[], variables: Variables = {}, detached = false): ChildProcess {
     const [name, ...words] = program();
     return spawn(name, [...words, ...given], { ...this.#options(variables), stdio: 'pipe', detached });
   }
 
-  /** The command and the spawn options of `cg`, for tests that start it through another program. */
+  /** The command and spawn options of `cg`, for tests that start it through another program. */
   invocation(args: readonly string[]): { readonly command: readonly string[]; readonly options: SpawnOptions } {
     return { command: [...program(), ...args], options: this.#options({}) };
   }
 
-  /** Runs `cg` on its own terminal. Types each answer when its prompt appears, or lets the test do something else. */
+  /** Runs `cg` in a pseudo-terminal. When each prompt appears, types its answer or calls its callback. */
   async onTerminal(
     given: readonly string[],
     answers: readonly (readonly [prompt: string, typed: string | ((seen: string) => void)])[] = [],
@@ -93,7 +93,7 @@ export class CommandLine {
     return { code, out: written.replace(/\r\x1b\[K(?:[^\r\n]* …)?/g, ''), err, written };
   }
 
-  /** Runs a script in `bash`. `programs` are shell scripts that it can call beside `cg`. */
+  /** Runs a script in `bash`. `programs` are extra shell scripts to put on its PATH next to `cg`. */
   bash(script: string, variables: Variables, programs: Variables = {}): Promise<CommandEnd> {
     const bin = join(this.folder, '.bin');
     mkdirSync(bin, { recursive: true });

@@ -4,7 +4,7 @@ import { IdentityProvider, providerClient } from './identity-provider';
 import { PlainBrowser } from './plain-browser';
 import { unique } from './remote-world';
 
-/** What the console is told of the login of a browser. */
+/** The session as the console sees it. */
 export interface PageLogin {
   readonly user: { readonly id: string; readonly email: string; readonly isAdmin: boolean } | null;
   readonly accessToken: string;
@@ -19,7 +19,7 @@ export interface TestProvider {
   close(): Promise<void>;
 }
 
-/** A provider with accounts, and one address at which people find the nodes that `serve` names. */
+/** An identity provider, plus a load balancer in front of the nodes passed to `serve`. */
 export class CompanyAccounts<Provider extends TestProvider = IdentityProvider> {
   private constructor(
     readonly provider: Provider,
@@ -46,7 +46,7 @@ export class CompanyAccounts<Provider extends TestProvider = IdentityProvider> {
     return this.balancer.url;
   }
 
-  /** For each node. */
+  /** The environment variables for each node. */
   get variables(): Readonly<Record<string, string>> {
     return {
       ...{ OIDC_ISSUER: this.provider.issuer, OIDC_CLIENT_ID: providerClient.id },
@@ -54,12 +54,12 @@ export class CompanyAccounts<Provider extends TestProvider = IdentityProvider> {
     };
   }
 
-  /** From now on, new connections go to these in turn. */
+  /** Routes new connections to these nodes, round-robin. */
   serve(...nodes: readonly { readonly url: string }[]): void {
     this.balancer.urls = nodes.map(({ url }) => url);
   }
 
-  /** Somebody with an account at the provider. */
+  /** Creates an account at the identity provider. */
   aPerson(account: ProvidedAccount = {}): { readonly login: string; readonly email: string } {
     const login = unique('person');
     const email = `${login}@example.com`;
@@ -67,13 +67,13 @@ export class CompanyAccounts<Provider extends TestProvider = IdentityProvider> {
     return { login, email };
   }
 
-  /** Signs in at the provider, and returns with which address it sends the browser back. */
+  /** Signs in at the identity provider, and returns the URL that it redirects back to. */
   async comeBack(browser: PlainBrowser, login: string, to = '/console/'): Promise<string> {
     const start = `${this.url}/console/session/provider?to=${encodeURIComponent(to)}`;
     return this.#follow(browser, start, login, (url) => isCallback(url) || isConsole(url));
   }
 
-  /** Returns where in the console the browser ends up. */
+  /** Signs in, and returns the console URL that the browser lands on. */
   async signIn(browser: PlainBrowser, login: string, to?: string): Promise<URL> {
     return this.arrive(browser, await this.comeBack(browser, login, to), login);
   }
@@ -87,13 +87,13 @@ export class CompanyAccounts<Provider extends TestProvider = IdentityProvider> {
   async #follow(browser: PlainBrowser, url: string, login: string, until: (url: string) => boolean): Promise<string> {
     let page = await browser.open(url, { until });
     for (let forms = 0; page.status !== 0; forms++) {
-      if (forms === 4) throw new Error(`the sign-in is stuck at ${page.url}: ${page.status} ${page.text}`);
+      if (forms === 4) throw new Error(`sign-in is stuck at ${page.url}: ${page.status} ${page.text}`);
       page = await browser.submit(page, { login, username: login, password: 'any' }, until);
     }
     return page.url;
   }
 
-  /** The login of somebody in a new browser. */
+  /** Signs in with a new browser and returns its session. */
   async loginOf(login: string): Promise<PageLogin> {
     const browser = new PlainBrowser();
     await this.signIn(browser, login);
@@ -105,7 +105,7 @@ export class CompanyAccounts<Provider extends TestProvider = IdentityProvider> {
     return answer.json() as Promise<PageLogin>;
   }
 
-  /** Types the password of the user whose address the account has. */
+  /** Links the SSO identity to the existing user with the same email address, by entering their password. */
   link(browser: PlainBrowser, password: string): Promise<Response> {
     return this.#fromPage(browser, '/console/session/link', { password });
   }

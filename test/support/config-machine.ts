@@ -27,7 +27,10 @@ import { aMachine } from './state-machine';
 export const root = { actor: 'root' };
 export const noPrecondition = { expectedVersion: null, ifMatch: null };
 
-/** A machine with the system administrator `root`, the projects p1 and p2, and in p1 the users admin, editor and viewer. */
+/**
+ * A state machine with the system administrator `root`, the projects p1 and p2, and the users admin, editor and viewer
+ * in p1.
+ */
 export function aConfigMachine(...more: readonly Feature[]): MachineWithLog {
   const machine = aMachine(
     usersFeature,
@@ -54,7 +57,7 @@ export function aConfigMachine(...more: readonly Feature[]): MachineWithLog {
   return machine;
 }
 
-/** The schema as a service would store it after inspecting it. */
+/** Adds a schema as the service would after inspecting it. */
 export function addSchema(
   machine: MachineWithLog,
   schemaId: string,
@@ -65,7 +68,7 @@ export function addSchema(
   machine.run(createSchema, { ...identity, draft: '2020-12', content, references, closure }, root);
 }
 
-/** The config as a service would store it after checking its content. */
+/** Adds a config as the service would after validating its content. */
 export function addConfig(machine: MachineWithLog, projectId: string, key: string, schemaId: string, content = '1') {
   const closure = closureOf(machine.state, schemaId).map(versionOf);
   return machine.run(createConfig, { projectId, key, schemaId, content, closure }, root);
@@ -89,7 +92,7 @@ export function aContext(actorId = 'root', over: Partial<RequestContext> = {}): 
   };
 }
 
-/** The part of consensus that services use, on one state machine without log and database. */
+/** The part of consensus that services use, on a single state machine with no log or database. */
 export function consensusOf(machine: MachineWithLog, beforeApply: () => void = () => undefined): ConsensusService {
   const { window, registry } = machine.machine;
   const consensus = {

@@ -14,14 +14,14 @@ interface RevisionPage {
 }
 
 /**
- * Writes the numbers 1, 2, 3, ... into its own config. Each write has an Idempotency-Key and is repeated until it is
- * acknowledged. So version n + 1 must contain n, whatever crashes meanwhile. If a write was executed twice, a writer
- * without `expectedVersion` finds one version too many.
+ * Writes the numbers 1, 2, 3, ... to its own config. Each write has an Idempotency-Key and is retried until it is
+ * acknowledged, so version n + 1 must contain n regardless of crashes. If a write is applied twice, a writer without
+ * `expectedVersion` sees one version too many.
  */
 export class ConfigWriter {
-  /** The newest number whose write was acknowledged. */
+  /** The highest number whose write was acknowledged. */
   acknowledged = 0;
-  /** The number of answers by status, and of requests without an answer as `none`. */
+  /** Response counts by status code. Requests without a response count as `none`. */
   readonly answers = new Map<number | 'none', number>();
   readonly faults: string[] = [];
   #verified = 0;
@@ -51,7 +51,7 @@ export class ConfigWriter {
     await this.#running;
   }
 
-  /** Gives up the current write, which may have been executed. */
+  /** Abandons the current write, which may have been applied. */
   abandon(): Promise<void> {
     this.#abandoned = true;
     return this.pause();
@@ -89,7 +89,7 @@ export class ConfigWriter {
     this.acknowledged = n;
   }
 
-  /** Repeats the request while the node is too busy. */
+  /** Retries while the node is overloaded. */
   async #page(path: string): Promise<RevisionPage> {
     for (;;) {
       const { status, headers, body } = await this.client.send<RevisionPage>('GET', path);
@@ -105,12 +105,12 @@ export class ConfigWriter {
   }
 
   /**
-   * Returns the acknowledged writes that were lost, changed or executed twice, of those that were not checked before.
-   * Call this only while the writer pauses.
+   * Checks the writes since the last call, and returns those that were lost, changed or applied twice. Call it only
+   * while the writer is paused.
    */
   async verify(): Promise<readonly string[]> {
     const found: Revision[] = [];
-    // Pages of long revisions are small enough for a busy node to send them within its REQUEST_TIMEOUT.
+    // Keep pages of long revisions small enough for a busy node to send within its REQUEST_TIMEOUT.
     const limit = this.options.padding === undefined ? 200 : 20;
     for (let cursor: string | null = ''; cursor !== null && (found.at(-1)?.version ?? Infinity) > this.#verified + 1;) {
       const page = await this.#page(

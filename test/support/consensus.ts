@@ -9,7 +9,7 @@ import { Deadline } from '../../apps/server/src/common/deadline';
 import type { RequestContext } from '../../apps/server/src/common/http/request-context';
 import type { MachineWithLog } from './state-machine';
 
-/** The service over a real state machine and a log that commits at once, without disk and without database. */
+/** A `ConsensusService` over a real state machine and a log that commits immediately, with no disk or database. */
 export function aConsensus(
   { machine }: MachineWithLog,
   members: LogStatus['members'] = [],

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 
 const folder = join('dist', 'console');
-/** The files that a page loads before it shows anything. */
+/** The assets that a page loads before it renders anything. */
 const loadedBy = (page: string): readonly string[] =>
   [...page.matchAll(/\/assets\/([\w.-]+\.(?:js|css))/g)].map(([, name = '']) => name);
 
@@ -15,7 +15,7 @@ interface Weight {
   readonly everything: number;
 }
 
-/** The compressed size of the built console, in bytes. */
+/** The gzipped size of the built console, in bytes. */
 export function consoleWeight(): Weight {
   const all = readdirSync(join(folder, 'assets')).filter((name) => /\.(js|css)$/.test(name));
   return {
@@ -24,10 +24,10 @@ export function consoleWeight(): Weight {
   };
 }
 
-/** The most that it may have. */
+/** The size budget. */
 export const mostWeight: Weight = { firstScreen: 250_000, everything: 600_000 };
 
-/** The status of the page at /console and of each file that it loads, as a browser would ask for them. */
+/** The status codes of /console and of each asset that it loads. */
 export async function servedConsole(url: string): Promise<readonly number[]> {
   const page = await fetch(`${url}/console`);
   const files = await Promise.all(loadedBy(await page.text()).map((name) => fetch(`${url}/console/assets/${name}`)));

@@ -13,20 +13,18 @@ interface Finding {
 }
 
 const phone = { width: 390, height: 844 };
-/** Beside the navigation, the screen is narrower there than on a phone that lies. */
+/** With the navigation open, a tablet has less room for content than a phone in landscape. */
 const tablet = { width: 820, height: 1180 };
 
 let launching: Promise<Browser> | undefined;
 
-/** The browser of the suites that run together. Each user in it has separate cookies and storage. */
+/** The browser shared by suites that run together. Each user in it has separate cookies and storage. */
 export const sharedBrowser = (): Promise<Browser> => (launching ??= launchChromium());
 export const closeSharedBrowser = async (): Promise<void> => (await launching)?.close();
 
-/** A user of the web console with a separate browser, who finds things by the visible text. */
+/** A console user with an isolated browser context, who finds elements by their visible text. */
 export class ConsoleUser {
-  /**
-   * Warnings and errors on the browser's console, including violations of the content security policy, and exceptions.
-   */
+  /** Warnings, errors and exceptions on the browser console, including content security policy violations. */
   readonly complaints: string[] = [];
 
   private constructor(
@@ -38,8 +36,8 @@ export class ConsoleUser {
   }
 
   /**
-   * A user who stays signed in for all tests of a suite, because a new page with its sign-in takes two seconds of a
-   * core. A test that ends logins, changes clocks or starts signed out needs its own browser.
+   * A user who stays signed in for a whole suite, because opening a page and signing in costs two seconds of CPU time.
+   * A test that revokes sessions, changes the clock or starts signed out needs its own user.
    */
   static async signedIn(browser: Browser, { url, admin }: Pick<World, 'url' | 'admin'>): Promise<ConsoleUser> {
     const user = await ConsoleUser.with(browser, url);
@@ -57,7 +55,7 @@ export class ConsoleUser {
     return new ConsoleUser(url, context, await context.newPage());
   }
 
-  /** Opens another tab of the same browser. */
+  /** Opens another tab in the same browser context. */
   async anotherTab(path: string): Promise<Page> {
     const page = await this.context.newPage();
     this.#listen(page);
@@ -67,12 +65,13 @@ export class ConsoleUser {
 
   async signIn({ email, password }: { readonly email: string; readonly password: string }, path = ''): Promise<void> {
     await this.page.goto(`${this.url}/console${path}`);
-    await this.page.getByLabel('E-mail').fill(email);
+    await this.page.getByLabel('Email').fill(email);
     await this.page.getByLabel('Password', { exact: true }).fill(password);
     const button = this.page.getByRole('button', { name: 'Sign in', exact: true, disabled: false });
     const account = this.page.getByRole('button', { name: 'Your account' });
     await eventually('the user is signed in', async () => {
-      // Again if a busy node asks for it. The button is disabled before the answer, and gone after the sign-in.
+      // Click again if a busy node asks for a retry. The button is disabled while the request is pending, and gone
+      // after sign-in.
       if (await button.isVisible()) await button.click({ timeout: 1_000 }).catch(() => undefined);
       return await account.isVisible();
     });
@@ -83,24 +82,24 @@ export class ConsoleUser {
   }
 
   /**
-   * Opens a page as a link does, which takes a sixth of the time of loading it. Nothing of the former page is left
-   * then.
+   * Navigates client-side, which is six times faster than a page load. Goes through an unknown page, so that nothing of
+   * the previous screen remains.
    */
   async follow(path: string): Promise<void> {
     const goTo = (next: string) =>
       this.page.evaluate(`history.pushState({}, '', ${JSON.stringify(`/console${next}`)})`);
     await goTo('/nowhere');
-    await this.page.getByText('There is no such page').waitFor();
+    await this.page.getByText('Page not found').waitFor();
     await goTo(path);
   }
 
-  /** Accessibility problems that axe finds. */
+  /** The serious and critical accessibility violations that axe finds. */
   async hindrances(page = this.page): Promise<readonly string[]> {
-    // Waits for transitions, because axe takes half transparent text for weak colours. The page itself must not
-    // evaluate code, so this comes from outside. The blinking cursor of an editor never ends, so it does not count.
+    // Wait for transitions, because axe reads semi-transparent text as low contrast. Poll from outside, because the
+    // page's CSP forbids evaluating code. An editor's blinking cursor never stops, so it is ignored.
     const isMoving = `document.getAnimations().some(
       ({ playState, animationName = '' }) => playState === 'running' && !animationName.startsWith('cm-blink'))`;
-    await eventually('the page has come to rest', async () => !(await page.evaluate<boolean>(isMoving)));
+    await eventually('all animations have finished', async () => !(await page.evaluate<boolean>(isMoving)));
     if (!(await page.evaluate<boolean>(`'axe' in window`))) await page.evaluate(axe);
     const violations = (await page.evaluate(
       `axe.run(document, { resultTypes: ['violations'] }).then(({ violations }) => violations)`,
@@ -111,8 +110,8 @@ export class ConsoleUser {
   }
 
   /**
-   * Checks the page on a desktop in light colours and on a phone in dark ones. There and on a tablet, nothing may be wider
-   * than the screen.
+   * Checks accessibility on a desktop in light mode and on a phone in dark mode, and that nothing overflows a phone or
+   * a tablet.
    */
   async hindrancesEverywhere(): Promise<readonly string[]> {
     const { page } = this;
@@ -137,7 +136,7 @@ export class ConsoleUser {
 
   #listen(page: Page): void {
     page.on('console', (message) => {
-      // Browsers log each answer of a node that is not ready. On a busy machine that is no fault of the page.
+      // Browsers log every failed readiness check. On a busy machine that is not the page's fault.
       if (message.location().url.endsWith('/ready')) return;
       if (message.type() === 'error' || message.type() === 'warning') this.complaints.push(message.text());
     });
@@ -145,16 +144,15 @@ export class ConsoleUser {
   }
 }
 
-/** Finds a field of a form by its label. */
+/** Finds a text input by its label. */
 export const field = (page: Page, label: string): Locator => page.getByRole('textbox', { name: label, exact: true });
 
 /**
- * Publishes the edited config, and waits for the message of the new version, because that of the last one may still be
- * visible.
+ * Publishes the edited config and waits for the new version's notice, because the previous one may still be visible.
  */
 export async function publish(page: Page, note = ''): Promise<void> {
   await page.getByRole('button', { name: 'Review' }).click();
-  if (note) await page.getByLabel('Why?').fill(note);
+  if (note) await page.getByLabel('Reason', { exact: true }).fill(note);
   const [answer] = await Promise.all([
     page.waitForResponse((each) => each.request().method() === 'PUT' && /\/configs\//.test(each.url()) && each.ok()),
     page.getByRole('button', { name: 'Publish', exact: true }).click(),

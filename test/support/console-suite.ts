@@ -5,20 +5,20 @@ import { describeUnless, installedByGate } from './lacking';
 import { sharedWorld } from './one-node';
 import type { World } from './world';
 
-/** Tests that need a browser. */
+/** `describe` for tests that need a browser. */
 export const describeConsole = (name: string, suite: () => void): void =>
   describeUnless(installedByGate(withoutChromium), name, suite);
 
 interface ConsolePlace {
-  /** The node and the browser of all suites that run together. */
+  /** The node and browser shared by all suites that run together. */
   readonly world: World;
   readonly browser: Browser;
-  /** A user who stays signed in for all tests of the suite. */
+  /** A user who stays signed in for the whole suite. */
   readonly user: ConsoleUser;
   readonly page: Page;
 }
 
-/** Prepares what the tests of a suite use, before the first of them. */
+/** Sets up the suite's fixtures before its first test. */
 export function inConsole(give: (place: ConsolePlace) => void): void {
   let user: ConsoleUser | undefined;
   beforeAll(async () => {

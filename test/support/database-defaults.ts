@@ -9,14 +9,14 @@ const defaults: Readonly<Record<string, string>> = {
   standard_conforming_strings: 'off',
   search_path: 'team, public',
   default_transaction_read_only: 'on',
-  // The last two are also set in the session that changes them.
+  // The last two also apply to the session that changes them.
   transaction_timeout: "'500ms'",
   default_transaction_isolation: "'serializable'",
 };
 
 /**
- * Sets defaults of the database and its role that an administrator may have chosen. The statements of the server must
- * not depend on them.
+ * Sets unusual database defaults that an administrator might have chosen. The server's statements must not depend on
+ * them.
  */
 export async function setDefaults({ url, name }: TestDatabase): Promise<void> {
   await queryOnce(url, 'CREATE SCHEMA team');

@@ -4,7 +4,7 @@ import { chromium } from 'playwright-core';
 import { patienceMs } from './eventually';
 import type { Lacking } from './lacking';
 
-/** The first one has no windows, and needs three quarters of the time. */
+/** The headless shell comes first, because it is about 25% faster. */
 const usualPlaces = ['chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome'].map(
   (name) => `/usr/bin/${name}`,
 );
@@ -13,16 +13,16 @@ const chromiumPath = process.env['CHROMIUM'] ?? usualPlaces.find((path) => exist
 
 export const withoutChromium: Lacking =
   chromiumPath === undefined
-    ? 'there is no Chromium: install one (apt-get install --no-install-recommends chromium-headless-shell) or name it in CHROMIUM'
+    ? 'Chromium is not installed: install it (apt-get install --no-install-recommends chromium-headless-shell) or set CHROMIUM'
     : undefined;
 
-/** Containers often lack what the sandbox of the browser needs, and it only opens our own pages. */
+/** Containers often cannot run the browser's sandbox, and it only opens our own pages. */
 export const launchChromium = (args: readonly string[] = []): Promise<Browser> =>
   chromium.launch({ executablePath: chromiumPath, chromiumSandbox: false, args: [...args] });
 
-/** Swagger UI in a real browser, used as a person would: by clicking and typing. */
+/** Drives Swagger UI in a real browser by clicking and typing. */
 export class DocumentationPage {
-  /** Errors on the console, violations of the content security policy, exceptions, and failed requests. */
+  /** Console errors, content security policy violations, exceptions and failed requests. */
   readonly complaints: string[] = [];
 
   private constructor(
@@ -50,7 +50,7 @@ export class DocumentationPage {
     return this.browser.close();
   }
 
-  /** Fills in an operation, presses Execute and reads the answer from the page. */
+  /** Fills in an operation, presses Execute and reads the response from the page. */
   async execute(
     operationId: string,
     { parameters = {}, edit }: { parameters?: Readonly<Record<string, string>>; edit?: (body: object) => object } = {},
@@ -71,7 +71,7 @@ export class DocumentationPage {
     return { status, body: JSON.parse(body) as Record<string, unknown> };
   }
 
-  /** Enters the token in the dialogue of the button Authorize. */
+  /** Enters the token in the Authorize dialog. */
   async authorize(token: string): Promise<void> {
     await this.page.locator('.auth-wrapper .btn.authorize').click();
     const dialogue = this.page.locator('.dialog-ux');

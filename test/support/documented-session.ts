@@ -2,18 +2,18 @@ import { execFile } from 'node:child_process';
 import { delimiter, join } from 'node:path';
 import { promisify } from 'node:util';
 
-/** A block of commands in a document and the block that shows what they print, if one follows. */
+/** A block of commands in a document, and the output block that follows it, if any. */
 export interface DocumentedStep {
   readonly commands: string;
   readonly output: string;
-  /** The program that it needs beside a shell, such as `go` in `sh session go`. */
+  /** The program it needs in addition to a shell, e.g. `go` in `sh session go`. */
   readonly needs?: string;
-  /** The position of the shown output in the document. */
+  /** The range of the output block in the document. */
   readonly start: number;
   readonly end: number;
 }
 
-/** The address in the documents. Tests replace it with that of their own node. */
+/** The URL used in the documents. Tests replace it with their own node's. */
 export const documentedUrl = 'http://127.0.0.1:8080';
 
 const step = /^```sh session(?: (\w+))?\n(.*?)^```\n(?:(\n```(?:json|text)\n)(.*?)^```\n)?/gms;
@@ -27,7 +27,7 @@ export function sessionOf(markdown: string): readonly DocumentedStep[] {
   });
 }
 
-/** Runs the unchanged commands in one bash, and returns what each step printed on either stream. */
+/** Runs the commands verbatim in one bash, and returns each step's combined stdout and stderr. */
 export async function runSession(
   steps: readonly DocumentedStep[],
   { cwd, url }: { readonly cwd: string; readonly url: string },
@@ -35,11 +35,11 @@ export async function runSession(
   const separator = '\x1e';
   const script = ['exec 2>&1\n', ...steps.map(({ commands }) => `${commands}printf '${separator}'\n`)].join('');
   const { HOME } = process.env;
-  // Makes `cg` available as if it was installed, with separate logins.
+  // Makes `cg` available as if it were installed, with its own credentials.
   const PATH = `${join(cwd, 'node_modules', '.bin')}${delimiter}${process.env['PATH']}`;
   const { stdout } = await promisify(execFile)('bash', ['-c', script.replaceAll(documentedUrl, url)], {
     cwd,
-    // Where the documents are at home, because `cg` shows times by the clock of the machine.
+    // The documents' time zone, because `cg` prints local times.
     env: { PATH, HOME, XDG_CONFIG_HOME: join(cwd, '.config'), TZ: 'Europe/Berlin' },
     timeout: 280_000,
   });
@@ -56,20 +56,20 @@ const volatile: Readonly<Record<string, RegExp>> = {
   token: /\beyJ[\w.-]+/g,
   key: /\bcfg_[\w-]{43}/g,
   id: /\b[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}\b/g,
-  // Indexes of the log, which begins at another place in every cluster.
+  // Log indexes, which start at a different number in every cluster.
   index: /\b[2-4]\d{12}\b/g,
   secret: /\bwhsec_[\w+/=]+/g,
   hash: /\b[0-9a-f]{64}\b/g,
   hint: /(?<="apiKeyHint": ?")[\w-]{4}/g,
-  // With which people name a request.
+  // The ID prefix that identifies a change request.
   idBeginning: /\b[0-9a-f]{8}\b(?!-)/g,
   refresh: /(?<="refreshToken": ?")[\w.-]+/g,
 };
 
-/** A stream of events sends this regularly, and a busy machine may be slow enough to receive one. */
+/** An event stream's heartbeat, which a busy machine may be slow enough to receive. */
 const signOfLife = /^: still here\nage: \d+\nid: \d+\n\n/gm;
 
-/** Replaces values that differ from run to run by numbers in the order of appearance, so that equal ids stay equal. */
+/** Replaces values that vary between runs with numbered placeholders, so that equal IDs stay equal. */
 export function normalised(outputs: readonly string[]): readonly string[] {
   const names = new Map<string, string>();
   const counts = new Map<string, number>();

@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import { superuser } from '../../apps/server/src/database/embedded-postgres/postgres-cluster';
 import { queryOnce } from './postgres-directory';
 
-/** The embedded PostgreSQL of a node in another process. It is found by its files, as an operator would. */
+/** The embedded PostgreSQL of a node in another process, located through its files as an operator would. */
 export class EmbeddedServer {
   constructor(private readonly dataDir: string) {}
 
-  /** The process id of the postmaster that is running, or ran last. */
+  /** The PID of the running or most recent postmaster. */
   get processId(): number {
     return Number(this.#line(0));
   }
@@ -21,7 +21,7 @@ export class EmbeddedServer {
     return queryOnce(this.url, text);
   }
 
-  /** The server processes behind the node's own connections. */
+  /** The backend PIDs of the node's own connections. */
   async backends(): Promise<readonly number[]> {
     const rows = await this.query(
       `SELECT pid FROM pg_stat_activity WHERE backend_type = 'client backend' AND application_name LIKE 'config-guardian%' ORDER BY pid`,

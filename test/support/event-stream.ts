@@ -15,7 +15,7 @@ export interface StreamOptions {
 const patienceMs = 120_000;
 
 /**
- * A client of server-sent events that follows the HTML standard: it ignores an event without an empty line at its end.
+ * A server-sent events client that follows the HTML standard: it ignores an event that does not end with a blank line.
  */
 export class EventStream {
   readonly events: StreamEvent[] = [];
@@ -45,7 +45,7 @@ export class EventStream {
     );
   }
 
-  /** Resolves when the answer has begun, whatever its status is. */
+  /** Resolves once the response headers arrive, whatever the status. */
   static open(url: string, { headers = {}, lastEventId }: StreamOptions = {}): Promise<EventStream> {
     return new Promise((resolve, reject) => {
       const own = lastEventId === undefined ? {} : { 'Last-Event-ID': lastEventId };
@@ -60,14 +60,15 @@ export class EventStream {
     return this.response.statusCode ?? 0;
   }
 
-  /** Resolves with what `find` finds, as soon as it does. */
+  /** Resolves with the first result of `find` that is neither undefined nor false. */
   async until<Found>(what: string, find: () => Found | undefined | false): Promise<Found> {
     const deadline = performance.now() + patienceMs;
     for (;;) {
       const found = find();
       if (found !== undefined && found !== false) return found;
       const leftMs = deadline - performance.now();
-      if (leftMs <= 0) throw new Error(`still not: ${what}; events: ${JSON.stringify(this.events).slice(0, 2_000)}`);
+      if (leftMs <= 0)
+        throw new Error(`timed out waiting for ${what}; events: ${JSON.stringify(this.events).slice(0, 2_000)}`);
       await new Promise<void>((resolve) => {
         const timer = setTimeout(resolve, leftMs);
         this.#waiting.push(() => {

@@ -2,20 +2,20 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { inspect } from 'node:util';
 
 /**
- * The limit for work that takes seconds of a core, because a process gets only a part of one on a busy machine. It is
- * shorter than the limit of a test.
+ * The timeout for work that takes seconds of CPU time, since a process gets only part of a core on a busy machine. It
+ * is shorter than the test timeout.
  */
 export const patienceMs = 240_000;
 
-/** Notes a state for the message of the failure, and returns it. */
+/** Records a state for the failure message, and returns it. */
 type Seen = <State>(state: State) => State;
 type Find<T> = (seen: Seen) => T | Promise<T>;
 type Found<T> = Exclude<T, undefined | false>;
 
 /**
- * Waits until `find` finds something: neither undefined nor false. If it throws, so does this. A failure tells what was
- * awaited, by default the code of `find`, and the state that was last `seen`:
- * `eventually('it leads', async (seen) => seen(await roleOf(node)) === 'leader')`.
+ * Polls until `find` returns something other than undefined or false, and rethrows its errors. A timeout reports the
+ * description (by default the source of `find`) and the last state passed to `seen`: `eventually('it leads', async
+ * (seen) => seen(await roleOf(node)) === 'leader')`.
  */
 export function eventually<T>(find: Find<T>): Promise<Found<T>>;
 export function eventually<T>(what: string, find: Find<T>, withinMs?: number): Promise<Found<T>>;
@@ -34,8 +34,9 @@ export async function eventually<T>(
     const found = await find(seen);
     if (found !== undefined && found !== false) return found as Found<T>;
     const passedMs = performance.now() - began;
-    if (passedMs > withinMs) throw new Error(`still not so after ${withinMs / 1000} s: ${String(what)}${last}`);
-    // The pauses grow, because each look slows down what it waits for.
+    if (passedMs > withinMs)
+      throw new Error(`timed out after ${withinMs / 1000} s waiting until: ${String(what)}${last}`);
+    // Back off, because polling slows down whatever it is waiting for.
     await wait(Math.min(250, Math.max(5, passedMs / 20)));
   }
 }

@@ -1,7 +1,7 @@
 import { dialectOf } from '../../apps/server/src/schemas/validation/dialect';
 import type { Draft } from '../../apps/server/src/schemas/validation/validation.types';
 
-/** A stored schema, and documents that are valid for it. */
+/** A stored schema, with documents that are valid against it. */
 export interface TriedSchema {
   readonly name: string;
   readonly text: string;
@@ -16,7 +16,7 @@ interface Part {
 
 const isUntil2019 = (draft: Draft): boolean => draft !== '2020-12';
 
-/** One member for each way in which a schema can describe a value. */
+/** One property for each way in which a schema can describe a value. */
 function parts(draft: Draft): Readonly<Record<string, Part>> {
   const defined = draft.startsWith('20') ? '$defs' : 'definitions';
   const port = { $ref: `#/${defined}/port` };
@@ -117,7 +117,7 @@ const since2019: Readonly<Record<string, Part>> = {
   },
 };
 
-/** A schema with every keyword of a draft, and documents that together contain everything it describes. */
+/** A schema with every keyword of a draft, and documents that together exercise all of it. */
 export function everyKeyword(draft: Draft): TriedSchema {
   const all = {
     ...parts(draft),
@@ -135,7 +135,7 @@ export function everyKeyword(draft: Draft): TriedSchema {
   };
   const text = JSON.stringify(schema);
   const missing = [...dialectOf(draft).keywords.keys()].filter((keyword) => !text.includes(`"${keyword}":`));
-  if (missing.length > 0) throw new Error(`no part of the schema for ${draft} has ${missing.join(', ')}`);
+  if (missing.length > 0) throw new Error(`the schema for ${draft} does not use ${missing.join(', ')}`);
   const most = Math.max(...Object.values(all).map(({ values }) => values.length));
   const documents = Array.from({ length: most }, (_, n) => ({
     name: `number ${n + 1}`,

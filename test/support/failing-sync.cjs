@@ -1,6 +1,6 @@
 /**
- * Loaded before the server (`NODE_OPTIONS=--require`), in its threads too: once a file `fail-next-sync` lies beside
- * DATA_DIR, the next fdatasync fails as that of a broken disk does. The ones after it succeed, also as on a real disk.
+ * Preloaded into the server and its threads (`NODE_OPTIONS=--require`). Once a file `fail-next-sync` exists next to
+ * DATA_DIR, the next fdatasync fails as on a broken disk. Later ones succeed, as they also do on a real disk.
  */
 const fs = require('node:fs');
 const { dirname, join } = require('node:path');

@@ -1,6 +1,6 @@
 /**
- * Loaded before the server (`NODE_OPTIONS=--require`): the time of day runs twenty times as fast, so that a test need not
- * wait for a minute by the clock on the wall. Timers take as long as ever.
+ * Preloaded into the server (`NODE_OPTIONS=--require`). The wall clock runs twenty times as fast, so that a test need
+ * not wait a real minute. Timers are not affected.
  */
 const now = Date.now.bind(Date);
 const began = now();

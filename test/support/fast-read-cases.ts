@@ -1,26 +1,30 @@
 import type { Response } from 'supertest';
 import type { RemoteWorld, TestProject } from './remote-world';
 
-/** The origin whose pages may read the answers of the tested node. */
+/** The origin that CORS allows on the node under test. */
 export const allowedOrigin = 'https://console.example.com';
 
 /**
- * A node that answers plain reads without the route, and how a test finds out that it did: the answers look the same.
+ * A node that serves simple reads on the fast path, bypassing the route, and the counters that show it did: the
+ * responses look the same.
  */
 export interface FastPlace {
   readonly world: () => RemoteWorld;
   /** A project whose config `app` is at version 1. */
   readonly project: () => TestProject;
-  /** The number of reads that were answered without the route. */
+  /** The number of reads served on the fast path. */
   readonly answered: () => Promise<number>;
-  /** Resolves with false if the route answered because the machine was busy. Then repeat the read. */
+  /** Resolves with false if a busy machine made the read fall back to the route. Repeat the read in that case. */
   readonly answeredOneMore: (from: number) => Promise<boolean>;
   readonly answeredNoMore: (from: number) => Promise<void>;
 }
 
 type Ask = (send: () => PromiseLike<Response>) => Promise<Response>;
 
-/** Functions that send a request and check whether it was answered without the route (`fast`) or by it (`slow`). */
+/**
+ * Returns functions that send a request and assert that it was served by the fast path (`fast`) or by the route
+ * (`slow`).
+ */
 export function counted({ answered, answeredOneMore, answeredNoMore }: FastPlace): { fast: Ask; slow: Ask } {
   const fast: Ask = async (send) => {
     for (let attempt = 1; attempt <= 3; attempt++) {
@@ -28,7 +32,7 @@ export function counted({ answered, answeredOneMore, answeredNoMore }: FastPlace
       const answer = await send();
       if (await answeredOneMore(from)) return answer;
     }
-    throw new Error('the route answered it three times');
+    throw new Error('the read fell back to the route three times');
   };
   const slow: Ask = async (send) => {
     const from = await answered();
@@ -39,15 +43,15 @@ export function counted({ answered, answeredOneMore, answeredNoMore }: FastPlace
   return { fast, slow };
 }
 
-/** Returns the answer without the parts that differ from request to request. */
+/** Strips the parts of a response that vary between requests. */
 export function toComparable({ status, headers, text }: Response) {
   const { date: _date, 'x-request-id': requestId, 'x-config-age': age, ...same } = headers as Record<string, string>;
   expect(requestId).toMatch(/^[0-9a-f-]{36}$/);
-  // Contains only whether there is an age, because the state grows older between two answers.
+  // Only whether there is an age, because it grows between two responses.
   return { status, headers: same, text, hasAge: age !== undefined && /^\d+$/.test(age) };
 }
 
-/** The tests for every place that answers reads without the route. */
+/** The shared tests for every fast-path implementation. */
 export function fastReadCases(place: FastPlace): void {
   const { fast, slow } = counted(place);
   const path = (query = ''): string => `/v1/read/${place.project().apiKey}/app${query}`;
@@ -68,7 +72,7 @@ export function fastReadCases(place: FastPlace): void {
     ['head', '', '?raw=false', { Origin: allowedOrigin }],
     ['get', '', '?raw=false', { Origin: 'https://elsewhere.example.com' }],
     ['get', '', '?raw=false', { Origin: 'null' }],
-  ] as const)('%s %s is what the route answers to %s %j', async (method, query, other, headers) => {
+  ] as const)("%s %s matches the route's response to %s %j", async (method, query, other, headers) => {
     const [one, route] = [
       await fast(() => place.world().http(method, path(query)).set(headers)),
       await slow(() => place.world().http(method, path(other)).set(headers)),
@@ -83,7 +87,7 @@ export function fastReadCases(place: FastPlace): void {
     });
   });
 
-  it('takes the key from the header, and the request id of the caller', async () => {
+  it("accepts the key in a header, and echoes the caller's request ID", async () => {
     const send = (query: string) =>
       place
         .world()
@@ -95,7 +99,7 @@ export function fastReadCases(place: FastPlace): void {
     expect((await slow(() => send('?raw=false'))).text).toBe(answer.text);
   });
 
-  it('is never older than what was acknowledged, and is counted by its route', async () => {
+  it('never returns data older than an acknowledged write, and is counted under its route', async () => {
     const configs = `/v1/projects/${place.project().id}/configs`;
     for (let version = 1; version <= 5; version++) {
       const content = { port: version };
@@ -109,16 +113,16 @@ export function fastReadCases(place: FastPlace): void {
   });
 
   it.each([
-    ['a key that is not there', () => `${path()}-not-there`, 404, 'config-not-found'],
-    ['an API key that nobody has', () => `/v1/read/cfg_${'x'.repeat(43)}/app`, 401, 'invalid-api-key'],
-    ['a parameter that nobody knows', () => path('?consistency=local&x=1'), 400, 'validation-failed'],
-  ])('leaves %s to the route', async (_what, wanted, status, code) => {
+    ['an unknown config key', () => `${path()}-not-there`, 404, 'config-not-found'],
+    ['an unknown API key', () => `/v1/read/cfg_${'x'.repeat(43)}/app`, 401, 'invalid-api-key'],
+    ['an unknown parameter', () => path('?consistency=local&x=1'), 400, 'validation-failed'],
+  ])('falls back to the route for %s', async (_what, wanted, status, code) => {
     const answer = await slow(() => place.world().http('get', wanted()));
     expect(answer.status).toBe(status);
     expect(answer.body.code).toBe(code);
   });
 
-  it('refuses an API key as soon as it was replaced', async () => {
+  it('rejects an API key as soon as it is rotated', async () => {
     const other = await place.world().aProject();
     await place.world().aConfig(other, await place.world().aSchema(true), 'app');
     const read = (apiKey: string) => place.world().http('get', `/v1/read/${apiKey}/app`);

@@ -19,7 +19,7 @@ import type { MachineWithLog } from './state-machine';
 export const keys = ['a', 'b', 'c', 'd'];
 export const minted = ['0', '1', '2'].map((n) => `cfg_${n.padStart(43, 'x')}`);
 
-/** A connection that accepts one chunk for each turn of the event loop, so that the node has to wait for it. */
+/** A connection that accepts one chunk per event loop turn, so that the node experiences backpressure. */
 class SlowWire extends Duplex {
   constructor(private readonly deliver: (chunk: Buffer) => void) {
     super({ writableHighWaterMark: 64 });
@@ -40,22 +40,22 @@ interface Question {
   least: number;
 }
 
-/** The configs here refer to none. */
+/** The configs here reference no secrets. */
 const noSecrets = { tryFill: (row: object) => row } as unknown as SecretValues;
 
-/** A node with a list as its log, and the read workers that it informs. */
+/** A node with an in-memory log, and the read workers that it feeds. */
 export class FedWorkers {
   readonly replicas: Replica[] = [];
   readonly gate = new Readiness();
-  /** Questions that were not sent yet, with the index that each answer must reflect. */
+  /** Read barriers that have not been sent yet, with the index that each must reflect. */
   readonly questions = new Set<Question>();
-  /** Changes to apply before a question is answered, in the same turn of the event loop. */
+  /** Changes to apply just before a read barrier is confirmed, in the same event loop turn. */
   readonly beforeConfirmed: (() => void)[] = [];
   /** The number of configs in each message. */
   readonly sentTogether: number[] = [];
   readonly #events = new DomainEvents();
   readonly #listeners: ((applied: Applied) => void)[] = [];
-  /** The configs at each index, as text. */
+  /** The configs at each index, serialized. */
   readonly #states = new Map<number, string>();
   /** The indexes at which the project was deleted. */
   readonly #deletedAt = new Set<number>();
@@ -108,13 +108,13 @@ export class FedWorkers {
     this.replicas.push(replica);
   }
 
-  /** Ends all workers. */
+  /** Removes all workers. */
   leave(): void {
     for (const channel of this.#channels.splice(0)) this.#feed.remove(channel);
     this.replicas.splice(0);
   }
 
-  /** Applies a batch as the node does: first all of it, then the listeners are called. */
+  /** Applies a batch as the node does: all entries first, then the listeners. */
   apply(writes: readonly (() => Applied)[]): void {
     const batch = writes.map((write) => write());
     for (const applied of batch) for (const listener of this.#listeners) listener(applied);
@@ -132,7 +132,7 @@ export class FedWorkers {
 
   check(replica: Replica): void {
     if (!replica.isServing) return;
-    // A worker keeps the configs of a deleted project, and no key leads to them.
+    // A worker keeps the configs of a deleted project, but no API key gives access to them.
     const isDeleted = this.#deletedAt.has(replica.index);
     const told = keys.map((key) => (isDeleted ? null : (replica.config('p1', key)?.modIndex ?? null)));
     const opens = minted.map((apiKey) => replica.projectOf(apiKey) !== undefined);

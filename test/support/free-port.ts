@@ -2,12 +2,12 @@ import { randomInt } from 'node:crypto';
 import { createServer } from 'node:net';
 
 /**
- * These are below the ports that systems use for outgoing connections, so that a node finds its port free when it
- * starts again. Each worker of Jest has its own range, so that no two choose the same port.
+ * Below the ephemeral port range, so that a restarting node finds its port still free. Each Jest worker has its own
+ * range, so that no two pick the same port.
  */
 const [first, perWorker, ranges] = [20_000, 1_500, 8];
 const range = Number(process.env.JEST_WORKER_ID ?? 0) % ranges;
-// Not from the process id: two runs that start together have ids that are close, and would choose the same ports.
+// Random rather than derived from the PID: runs that start together have similar PIDs, and would pick the same ports.
 let next = randomInt(perWorker);
 
 export async function freePort(): Promise<number> {

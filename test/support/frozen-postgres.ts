@@ -1,13 +1,13 @@
 import { postgresProcessesOf } from '../../apps/server/src/database/embedded-postgres/running-process';
 
-/** A PostgreSQL that neither answers nor closes connections, as if its disk hangs or its machine is paused. */
+/** A PostgreSQL that neither responds nor closes connections, as if its disk hung or its machine were paused. */
 export class FrozenPostgres {
   private constructor(private readonly processIds: readonly number[]) {}
 
-  /** `cluster` is the directory of a running server, `postmaster` its first process. */
+  /** `cluster` is the data directory of a running server, and `postmaster` its main PID. */
   static freeze(cluster: string, postmaster: number): FrozenPostgres {
     const frozen = new Set<number>();
-    // Stops the postmaster first, so that it starts no more backends, and then all other processes.
+    // Stop the postmaster first, so that it starts no more backends.
     for (const processId of [postmaster, ...postgresProcessesOf(cluster, postmaster)]) {
       if (frozen.has(processId)) continue;
       process.kill(processId, 'SIGSTOP');

@@ -1,6 +1,6 @@
 import type { AgentValues } from '../../apps/cli/src/agent/agent-values';
 
-/** The values of an agent as a test sets them, without a node. */
+/** An agent's values, set directly by a test without a node. */
 export class GivenValues implements AgentValues {
   readonly #configs = new Map<string, { readonly text: string; readonly version: number | null }>();
   status: AgentValues['status'] = { source: 'live', index: 7, ageMs: 120.4 };

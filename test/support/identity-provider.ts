@@ -15,7 +15,7 @@ export interface ProvidedAccount {
 
 export const providerClient = { id: 'config-guardian', secret: 'a secret between two servers' };
 
-/** It warns of what is right in a test alone. */
+/** Suppresses the library's warnings about settings that are fine in a test. */
 async function quietly<Made>(make: () => Promise<Made>): Promise<Made> {
   const { warn } = console;
   console.warn = () => undefined;
@@ -26,15 +26,15 @@ async function quietly<Made>(make: () => Promise<Made>): Promise<Made> {
   }
 }
 
-/** A certified OpenID provider on this machine, whose accounts a test changes as it likes. */
+/** A local, certified OpenID provider whose accounts a test can change. */
 export class IdentityProvider {
-  /** By what one types as the login. Whoever is taken away is refused from then on. */
+  /** Keyed by login name. A removed account is rejected from then on. */
   readonly accounts = new Map<string, ProvidedAccount>();
-  /** Those that it has given out. */
+  /** The refresh tokens issued so far. */
   readonly refreshTokens: string[] = [];
-  /** How often it was asked anything. */
+  /** The number of requests received. */
   asked = 0;
-  /** Answers nothing but this status, as when it is away. */
+  /** If set, every request gets this status code, to simulate an outage. */
   failure: number | null = null;
 
   private constructor(

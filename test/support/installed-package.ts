@@ -10,19 +10,19 @@ import { freePort } from './free-port';
 
 const run = promisify(execFile);
 
-/** An empty folder in which a user installs the package and starts a node, with the Node that runs the tests. */
+/** An empty folder in which a user installs the package and starts a node, using the Node.js that runs the tests. */
 export class InstalledPackage {
   readonly folder = mkdtempSync(join(tmpdir(), 'config-guardian-installed-'));
   url = '';
   #npx: ChildProcess | undefined;
   #output = '';
 
-  /** What the node has printed. */
+  /** The node's output so far. */
   get output(): string {
     return this.#output;
   }
 
-  /** Runs a command in that folder, and returns what it prints on either stream. */
+  /** Runs a command in the folder, and returns its combined stdout and stderr. */
   async type(command: string): Promise<string> {
     const options = { cwd: this.folder, env: this.#environment(), maxBuffer: 16 * 1024 ** 2 };
     const typed = run('bash', ['-euo', 'pipefail', '-c', `exec 2>&1\n${command}`], options);
@@ -32,7 +32,7 @@ export class InstalledPackage {
     return stdout;
   }
 
-  /** Resolves when the node serves. */
+  /** Resolves when the node is ready. */
   async start(command: string): Promise<void> {
     const port = await freePort();
     this.url = `http://127.0.0.1:${port}`;
@@ -56,7 +56,7 @@ export class InstalledPackage {
     );
   }
 
-  /** Stops the started process, and waits until none of its processes can write any more. */
+  /** Stops the process, and waits until none of its children can write any more. */
   async stop(): Promise<void> {
     if (!this.#npx) return;
     const closed = this.#npx.stdout?.closed ? undefined : once(this.#npx, 'close');
@@ -74,14 +74,14 @@ export class InstalledPackage {
     return {
       PATH: `${dirname(process.execPath)}${delimiter}${PATH}`,
       HOME,
-      // Otherwise bash would read the settings of this machine, because its input is a socket.
+      // Otherwise bash would read this machine's rc files, because its stdin is a socket.
       SHLVL: '1',
       ...(cache !== undefined && { npm_config_cache: cache }),
-      // Where a company's proxy is before the registry.
+      // For a corporate proxy in front of the registry.
       ...(certificates !== undefined && { NODE_EXTRA_CA_CERTS: certificates }),
-      // Packages that `npm ci` has downloaded are not requested again.
+      // Reuse the packages that `npm ci` has already downloaded.
       npm_config_prefer_offline: 'true',
-      // A connection to the registry that hangs is given up after half a minute, not after five.
+      // Give up on a hanging registry connection after 30 seconds instead of five minutes.
       npm_config_fetch_timeout: '30000',
       npm_config_fetch_retries: '5',
     };

@@ -8,8 +8,8 @@ export default async function setUp({ collectCoverage }: Pick<Config, 'collectCo
 }
 
 /**
- * The plugin that counts coverage takes four seconds to compile. swc stores the result in `.swc`; without this, each
- * worker would compile it.
+ * The coverage plugin takes four seconds to compile, and swc caches the result in `.swc`. Without this, every worker
+ * would compile it.
  */
 async function compileCounters(): Promise<void> {
   await transform('', { swcrc: false, jsc: { experimental: { plugins: [['swc-plugin-coverage-instrument', {}]] } } });

@@ -2,8 +2,8 @@ const { basename } = require('node:path');
 const { default: Sequencer } = require('@jest/test-sequencer');
 
 /**
- * What takes longest begins first, so that the short suites fill the cores at the end. Jest orders the others by how long they
- * took before, which it does not know in a fresh clone.
+ * The slowest suites start first, so that short ones fill the cores at the end. Jest orders the rest by their previous
+ * duration, which a fresh clone does not have.
  */
 const LONGEST = [
   'limits',
@@ -51,7 +51,7 @@ const LONGEST = [
   'forms',
   'configs',
 ];
-/** Those that start whole nodes before those that start none. */
+/** Projects that start whole nodes come first. */
 const PROJECTS = ['long', 'deploy', 'e2e', 'integrations', 'units'];
 
 const placeOf = (list, name) => (list.includes(name) ? list.indexOf(name) : list.length);

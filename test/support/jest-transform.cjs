@@ -1,6 +1,6 @@
 const { createTransformer } = require('@swc/jest');
 
-/** What a file is translated to does not depend on the project that asks: the projects share one cache. */
+/** A file's output does not depend on the Jest project, so all projects share one cache. */
 exports.createTransformer = (options) => {
   const transformer = createTransformer(options);
   return {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 
-/** A JSON text as a client may write it, and as every answer has to contain it. */
+/** A JSON text as a client may send it, and as every response must return it. */
 export interface Written {
   readonly sent: string;
   readonly shown: string;
@@ -19,7 +19,7 @@ const number = fc
     const text = sign + whole + (fraction === undefined ? '' : `.${fraction}`) + exponent.join('');
     return { sent: text, shown: text };
   });
-/** The ways in which the grammar allows a character in a string. */
+/** The ways in which JSON can write a character in a string. */
 const plainly = (char: string): string => JSON.stringify(char).slice(1, -1);
 const inHexadecimal = (char: string): string =>
   Array.from({ length: char.length }, (_, at) => `\\u${char.charCodeAt(at).toString(16).padStart(4, '0')}`).join('');
@@ -48,7 +48,7 @@ const join = (open: string, close: string, parts: readonly (Written & { readonly
 const inherited = fc.constantFrom('"__proto__"', '"constructor"').map((text): Written => ({ sent: text, shown: text }));
 const name = fc
   .oneof({ weight: 9, arbitrary: string }, { weight: 1, arbitrary: inherited })
-  // Excludes names that look like indexes, because JavaScript puts them first, whatever the order in the text is.
+  // Excludes integer-like names, because JavaScript orders them first regardless of the text.
   .filter(({ shown }) => !/^"\d+"$/.test(shown));
 const { value } = fc.letrec<{ value: Written }>((tie) => {
   const item = fc.record({ written: tie('value'), blank: space }).map(({ written, blank }) => ({ ...written, blank }));
@@ -64,10 +64,10 @@ const { value } = fc.letrec<{ value: Written }>((tie) => {
   return { value: fc.oneof({ maxDepth: 4 }, number, string, literal, list, object) };
 });
 
-/** Any text that the grammar allows and that all readers understand in the same way. */
+/** Any valid JSON text that all parsers read the same way. */
 export const jsonTexts: fc.Arbitrary<Written> = value;
 
-/** Very many values in one content. The last one has the numbers that JavaScript reads most wrongly. */
+/** One content with very many values. The last one has the numbers that JavaScript distorts most. */
 export function manyJsonTexts(count: number): Written {
   const hard = '[1.0,-0,1E400,9007199254740993,0.1000000000000000055511151231257827]';
   const items = [...fc.sample(value, count), { sent: hard, shown: hard }];

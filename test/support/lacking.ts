@@ -4,15 +4,15 @@ import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { isRoot } from './postgres-directory';
 
-/** What this machine lacks or forbids, in words; undefined if nothing. */
+/** Why a test cannot run on this machine, or undefined if it can. */
 export type Lacking = string | undefined;
 
-export const withoutRoot: Lacking = isRoot ? undefined : 'the tests run as an ordinary user';
-export const withoutProc: Lacking = existsSync('/proc/self/stat') ? undefined : 'there is no /proc here';
+export const withoutRoot: Lacking = isRoot ? undefined : 'the tests are not running as root';
+export const withoutProc: Lacking = existsSync('/proc/self/stat') ? undefined : '/proc is not available';
 
 export function withoutTools(...tools: readonly string[]): Lacking {
   const missing = tools.filter((tool) => !isInstalled(tool));
-  return missing.length === 0 ? undefined : `there is no ${missing.join(', no ')} on this machine`;
+  return missing.length === 0 ? undefined : `not installed on this machine: ${missing.join(', ')}`;
 }
 
 export function withoutMounts(): Lacking {
@@ -22,25 +22,25 @@ export function withoutMounts(): Lacking {
     execFileSync('umount', [place]);
     return undefined;
   } catch {
-    return 'only root may mount a file system, and not everywhere';
+    return 'mounting a file system needs root, and is not permitted everywhere';
   } finally {
     rmdirSync(place);
   }
 }
 
-/** Why other accounts cannot run files of this folder: they often may not enter home directories. */
+/** Why other OS users cannot run files in this folder: they often cannot enter home directories. */
 export function withoutPassage(path = process.cwd()): Lacking {
-  if ((statSync(path).mode & 0o001) === 0) return `other accounts may not enter ${path}`;
+  if ((statSync(path).mode & 0o001) === 0) return `other OS users cannot enter ${path}`;
   return path === dirname(path) ? undefined : withoutPassage(dirname(path));
 }
 
-/** Throws if the gate runs, because it installs this, so its absence is an error there. */
+/** Throws in CI, which installs this dependency, so that its absence there is an error rather than a skip. */
 export function installedByGate(lacking: Lacking): Lacking {
   if (lacking !== undefined && process.env['CI'] !== undefined) throw new Error(lacking);
   return lacking;
 }
 
-/** A test that is skipped if something is lacking, and says what. */
+/** A test that is skipped, with the reason printed, if there is a skip reason. */
 export function itUnless(lacking: Lacking, name: string, test: jest.ProvidesCallback, timeoutMs?: number): void {
   (lacking === undefined ? it : notChecked(name, lacking, it.skip))(name, test, timeoutMs);
 }

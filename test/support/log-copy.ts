@@ -7,8 +7,8 @@ import { createRegistry } from './every-feature';
 import { fastDirectory } from './postgres-directory';
 
 /**
- * Returns the entries after `index` in a node's log, or all that its cluster ever had. They are read from a copy, so
- * the node may run meanwhile if it is idle.
+ * Returns the entries after `index` in a node's log, or all entries since its cluster was created. They are read from a
+ * copy, so the node can keep running as long as it is idle.
  */
 export async function entriesAfter(
   index: number | 'the beginning',
@@ -38,14 +38,14 @@ export async function entriesAfter(
       ready: () => Promise.resolve(),
     });
     await log.stop();
-    // Opening the copy added entries of a new term to it.
+    // Opening the copy appended entries for a new term.
     return entries.filter((entry) => entry.index <= lastIndex);
   } finally {
     rmSync(directory, { recursive: true, force: true });
   }
 }
 
-/** Replays a node's log from its first entry, and remembers the state hash at each index. */
+/** Replays a node's log from its first entry, and records the state hash at each index. */
 export class Replay {
   readonly machine = new StateMachine(createRegistry());
   readonly #hashes = new Map<number, string>();
@@ -65,7 +65,7 @@ export class Replay {
     return this.#hashes.size;
   }
 
-  /** The hash of the rows and the head of the audit chain. */
+  /** The row hash and the head of the audit chain. */
   hashAt(index: number): string | undefined {
     return this.#hashes.get(index);
   }

@@ -7,7 +7,7 @@ import { SecretValues } from '../../apps/server/src/secrets/secret-values';
 
 export const secretsKeys = `a:${'k'.repeat(32)}`;
 
-/** What knows the secrets of a state machine, with these keys. */
+/** The secret services for a state machine, using these encryption keys. */
 export function secretsOf(
   consensus: ConsensusService,
   events: DomainEvents,

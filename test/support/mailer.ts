@@ -4,7 +4,7 @@ import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { eventually } from './eventually';
 
-/** What mails notices to users: takes them, or refuses them for a while. */
+/** A fake mailer endpoint for user notices. It can be told to reject them. */
 export class Mailer {
   readonly told: Readonly<Record<string, unknown>>[] = [];
   refusals = 0;
@@ -27,9 +27,9 @@ export class Mailer {
 
   about = (userId: string) => this.told.filter((notice) => notice['userId'] === userId);
 
-  /** All that there is about the user, once there are so many. */
+  /** Waits for at least `count` notices about the user, and returns them all. */
   heard = (userId: string, count: number) =>
-    eventually(`${count} notices came`, async () =>
+    eventually(`${count} notices have arrived`, async () =>
       this.about(userId).length >= count ? this.about(userId) : undefined,
     );
 

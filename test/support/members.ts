@@ -13,8 +13,8 @@ import { aMachine } from './state-machine';
 export const asRoot = { actor: 'root' };
 
 /**
- * A machine with the system administrator `root` and the users `adam`, `edith`, `vic` and `stan`, whose passwords hash
- * to `<id>-hash`.
+ * A state machine with the system administrator `root` and the users `adam`, `edith`, `vic` and `stan`, whose passwords
+ * hash to `<id>-hash`.
  */
 export function aMachineWithUsers(...more: readonly Feature[]): MachineWithLog {
   const machine = aMachine(usersFeature, authFeature, rolesFeature, projectsFeature, ...more);
@@ -26,7 +26,7 @@ export function aMachineWithUsers(...more: readonly Feature[]): MachineWithLog {
   return machine;
 }
 
-/** The same with the project `shop`, in which adam is admin, edith is editor, vic is viewer and stan has no role. */
+/** The same, plus the project `shop`, in which adam is admin, edith is editor, vic is viewer and stan has no role. */
 export function aMachineWithMembers(...more: readonly Feature[]): MachineWithLog {
   const machine = aMachineWithUsers(...more);
   aProject(machine, 'shop');

@@ -2,7 +2,7 @@ import { createDataSource } from '../../apps/server/src/database/data-source';
 import { runMigrations } from '../../apps/server/src/database/run-migrations';
 import { ensureTemplate } from './postgres';
 
-/** Creates a database template with the schema of a node, so that its copies take milliseconds. */
+/** Creates a migrated template database, which can be copied in milliseconds. */
 export async function migratedTemplate(): Promise<string> {
   return ensureTemplate('migrated', async (url) => {
     const limits = { poolMax: 2, connectTimeoutMs: 10_000, statementTimeoutMs: 60_000 };

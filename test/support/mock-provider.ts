@@ -26,7 +26,7 @@ const errorReply = ({ status, error, description }: OAuthError): Reply => ({
 
 /** An OIDC provider on loopback that behaves like the product described by its profile. */
 export class MockProvider {
-  /** By subject, which is also the user name. */
+  /** Keyed by subject, which is also the username. */
   readonly accounts = new Map<string, ProvidedAccount>();
   /** The query of each authorization request. */
   readonly authorizations: URLSearchParams[] = [];

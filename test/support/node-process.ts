@@ -6,12 +6,12 @@ import { eventually, patienceMs } from './eventually';
 import { freePort } from './free-port';
 import { createNodeDatabase } from './postgres';
 
-/** Tests and benchmarks run in the root of the checkout. */
+/** Tests and benchmarks run from the repository root. */
 const entry = join(process.cwd(), 'dist', 'apps', 'server', 'src', 'main.js');
-/** The variable in which the global set-up names the module that each process loads first: see `pack-modules.ts`. */
+/** The variable in which the global setup passes the module that each process preloads: see `pack-modules.ts`. */
 export const preloadVariable = 'TEST_PRELOAD';
 
-/** Arguments of Node for a process that runs the built server or one of its commands. */
+/** The Node.js arguments for a process that runs the built server or one of its commands. */
 export function preloaded(): readonly string[] {
   const preload = process.env[preloadVariable];
   return preload === undefined ? [] : ['--require', preload];
@@ -20,11 +20,11 @@ export function preloaded(): readonly string[] {
 export interface NodeEnd {
   readonly code: number | null;
   readonly signal: NodeJS.Signals | null;
-  /** The time from the signal to the end of the process. */
+  /** The time from the signal until the process exited. */
   readonly ms: number;
 }
 
-/** The built server in a process of its own, which can be killed and started again on the same data directory. */
+/** The built server in its own process, which can be killed and restarted on the same data directory. */
 export class NodeProcess {
   #child: ChildProcess | undefined;
   #output = '';
@@ -36,7 +36,7 @@ export class NodeProcess {
     private readonly script = entry,
   ) {}
 
-  /** `script` runs instead of the server's own entry point. */
+  /** `script` replaces the server's entry point. */
   static async on(
     dataDir: string,
     variables: Readonly<Record<string, string>> = {},
@@ -48,8 +48,8 @@ export class NodeProcess {
   }
 
   /**
-   * Uses a database of the tests' shared server, which ends with that server. Creating an embedded one takes as long as
-   * the rest of the start.
+   * Uses a database on the shared test server, which is removed with that server. Creating an embedded database would
+   * double the startup time.
    */
   static async onTestServer(
     dataDir: string,
@@ -61,7 +61,7 @@ export class NodeProcess {
   }
 
   get pid(): number {
-    if (this.#child?.pid === undefined) throw new Error('the node does not run');
+    if (this.#child?.pid === undefined) throw new Error('the node is not running');
     return this.#child.pid;
   }
 
@@ -69,12 +69,12 @@ export class NodeProcess {
     return this.#child !== undefined && this.#child.exitCode === null && this.#child.signalCode === null;
   }
 
-  /** Everything that it has printed, for the message of a failed test. */
+  /** All of its output, for failure messages. */
   get output(): string {
     return this.#output;
   }
 
-  /** The part of it that went to stderr. */
+  /** Its stderr. */
   get errors(): string {
     return this.#errors;
   }
@@ -91,7 +91,7 @@ export class NodeProcess {
     await eventually('the node is ready', hasStarted, withinMs);
   }
 
-  /** Starts the process and waits for nothing. */
+  /** Starts the process without waiting. */
   launch(): ChildProcess {
     const { PATH, HOME, TMPDIR } = process.env;
     const child = spawn(process.execPath, [...preloaded(), this.script], {
@@ -105,7 +105,7 @@ export class NodeProcess {
     return child;
   }
 
-  /** Waits until the node is ready, because it may be unready for a moment while the machine is busy. */
+  /** Waits until the node is ready, because a busy machine can make it briefly unready. */
   async untilReady(): Promise<void> {
     await eventually('the node is ready', () => this.isReady());
   }
@@ -117,9 +117,9 @@ export class NodeProcess {
     );
   }
 
-  /** Resolves when the process has ended by itself and all of its output has arrived. */
+  /** Resolves once the process has exited on its own and all its output has arrived. */
   async ended(): Promise<Pick<NodeEnd, 'code' | 'signal'>> {
-    if (!this.#child) throw new Error('the node does not run');
+    if (!this.#child) throw new Error('the node is not running');
     const [code, signal] = (await once(this.#child, 'close')) as [number | null, NodeJS.Signals | null];
     return { code, signal };
   }
@@ -128,7 +128,7 @@ export class NodeProcess {
     return this.#end('SIGKILL');
   }
 
-  /** Stops the process, and resolves when it has ended, however long that takes. */
+  /** Stops the process gracefully and waits for it to exit, without a timeout. */
   stop(): Promise<NodeEnd> {
     return this.#end('SIGTERM');
   }

@@ -6,7 +6,7 @@ import { temporaryDirectory } from './postgres-directory';
 import type { TestProject } from './remote-world';
 import { adminEmail, adminPassword, logIn, RemoteWorld } from './remote-world';
 
-/** Longer than the interval of half a second at which workers report their answers. */
+/** Longer than the 500 ms interval at which workers report their counters. */
 const toldMs = 700;
 
 /** A real node with two read workers. */
@@ -37,7 +37,7 @@ export class NodeWithWorkers implements FastPlace {
   readonly world = (): RemoteWorld => this.#world as RemoteWorld;
   readonly project = (): TestProject => this.#project as TestProject;
 
-  /** The address of the config `app` in the read API. */
+  /** The read API URL of the config `app`. */
   get url(): string {
     return `${this.node.url}/v1/read/${this.project().apiKey}/app`;
   }

@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import { binariesIn, debianFolder } from '../../apps/server/src/database/embedded-postgres/postgres-binaries';
 import { majorVersion } from '../../apps/server/src/database/embedded-postgres/postgres-cluster';
 
-/** The first version with the function by which `PairServer` begins a backup. */
+/** The first version with `pg_backup_start`, which `PairServer` uses. */
 const oldest = 15;
 
-/** The newest PostgreSQL of the distribution that is older than the embedded one. */
+/** The newest system PostgreSQL that is older than the embedded one. */
 export function olderPostgres(): { readonly version: string; readonly directory: string } | undefined {
   const versions = existsSync(debianFolder) ? readdirSync(debianFolder) : [];
   return versions

@@ -7,7 +7,8 @@ let settings: Readonly<Record<string, string>> = {};
 let starting: Promise<World> | undefined;
 
 /**
- * The node of the suites that run together. Each suite creates its own projects and users, and leaves the node running.
+ * The node shared by suites that run together. Each suite creates its own projects and users, and leaves the node
+ * running.
  */
 export const sharedWorld = (): Promise<World> => (starting ??= aWorld(settings));
 

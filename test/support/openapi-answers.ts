@@ -18,7 +18,7 @@ interface Document {
 }
 
 const document = JSON.parse(openApiDocument(), (name, value: unknown) => {
-  // Examples contain schemas with their own $id, which ajv would take for parts of the document.
+  // Examples contain schemas with their own $id, which Ajv would treat as part of the document.
   if (name === 'example') return undefined;
   return isNullable(value) ? { anyOf: [withoutNullable(value), { type: 'null' }] } : value;
 }) as Document;
@@ -30,7 +30,7 @@ function withoutNullable(schema: object): object {
 function isNullable(value: unknown): value is object {
   return typeof value === 'object' && value !== null && 'nullable' in value && value.nullable === true;
 }
-// An undocumented member is a mistake in the document, so the check allows no additional members.
+// An undocumented field is a bug in the document, so disallow additional properties.
 for (const schema of Object.values(document.components.schemas)) {
   if (schema['type'] === 'object' && schema['properties'] && schema['additionalProperties'] === undefined)
     schema['additionalProperties'] = false;
@@ -53,7 +53,7 @@ function operationOf(method: string, url: string): { name: string; answers: Answ
   return answers && { name: `${method.toUpperCase()} ${found.path}`, answers };
 }
 
-/** The parts of an answer that every client has. */
+/** The parts of a response that every client provides. */
 export interface ReceivedAnswer {
   readonly status: number;
   /** The media type, without its parameters. */
@@ -61,40 +61,41 @@ export interface ReceivedAnswer {
   readonly text: string;
 }
 
-/** The request did not fail, so code that expects failed requests must not catch this. */
+/** The request itself did not fail, so code that expects failed requests must not catch this. */
 export class UndocumentedAnswer extends Error {}
 
-/** Throws if the OpenAPI document does not describe this answer of the operation. */
+/** Throws if the OpenAPI document does not describe this response for the operation. */
 export function checkAnswer(method: string, url: string, { status, type, text }: ReceivedAnswer): void {
   const operation = operationOf(method, url);
   if (!operation) {
-    // Requests for no operation may be refused, or lie outside of the API.
+    // A request that matches no operation may be rejected, or be outside the API.
     if ([400, 401, 404, 405, 408, 413, 415, 422, 429].includes(status) || /^\/(docs|openapi|console|$)/.test(url))
       return;
-    throw new UndocumentedAnswer(
-      `${method.toUpperCase()} ${url} answered ${status}, but openapi.yaml does not know it`,
-    );
+    throw new UndocumentedAnswer(`${method.toUpperCase()} ${url} returned ${status}, but is not in openapi.yaml`);
   }
   const { name, answers } = operation;
-  // Any HTTP server may answer this before it knows the route.
+  // Any HTTP server may return this before routing.
   if (status === 405) return;
   const documented = answers.responses[status];
   if (!documented)
-    throw new UndocumentedAnswer(`${name} answered ${status} (${text}), which openapi.yaml does not know`);
+    throw new UndocumentedAnswer(`${name} returned ${status} (${text}), which openapi.yaml does not document`);
   if (method === 'head' || status === 204 || status === 304) return;
   const media = documented.content?.[type];
-  if (!media) throw new UndocumentedAnswer(`${name} answered ${status} as ${type}, which openapi.yaml does not know`);
+  if (!media)
+    throw new UndocumentedAnswer(`${name} returned ${status} as ${type}, which openapi.yaml does not document`);
   if (!/json$/.test(type)) return;
   const body: unknown = JSON.parse(text);
   const validate = validatorOf(`${name} ${status} ${type}`, media.schema);
   if (!validate(body))
     throw new UndocumentedAnswer(
-      `${name} answered ${status} with a body that openapi.yaml does not allow: ${ajv.errorsText(validate.errors)}\n${text}`,
+      `${name} returned ${status} with a body that openapi.yaml does not allow: ${ajv.errorsText(validate.errors)}\n${text}`,
     );
   if (type !== 'application/problem+json') return;
   const { code } = body as { readonly code: string };
   if (!documented.description.includes(`\`${code}\``))
-    throw new UndocumentedAnswer(`${name} answered ${status} ${code}, which openapi.yaml does not name there`);
+    throw new UndocumentedAnswer(
+      `${name} returned ${status} ${code}, which openapi.yaml does not list for that status`,
+    );
 }
 
 function validatorOf(key: string, schema: object): ValidateFunction {

@@ -7,7 +7,7 @@ const root = join(__dirname, '..', '..');
 const cache = join(root, 'node_modules', '.cache', 'config-guardian');
 
 /**
- * The OpenAPI document as JSON. It is stored in a file, because nearly every suite needs it, and parsing the YAML takes
+ * The OpenAPI document as JSON. It is cached in a file, because nearly every suite needs it and parsing the YAML takes
  * a second.
  */
 export function openApiDocument(): string {
@@ -18,7 +18,7 @@ export function openApiDocument(): string {
   } catch {
     const json = JSON.stringify(parse(yaml));
     mkdirSync(cache, { recursive: true });
-    // Renamed when it is complete, because other workers may read it at any time.
+    // Write and then rename, because other workers may read it at any time.
     const draft = `${file}.${randomUUID()}`;
     writeFileSync(draft, json);
     renameSync(draft, file);

@@ -7,11 +7,11 @@ export interface Operation {
   readonly method: Method;
   /** The path, with its parameters in braces. */
   readonly path: string;
-  /** The status of a successful answer. */
+  /** The status code of a successful response. */
   readonly success: number;
   /** The names of its query parameters. */
   readonly query: readonly string[];
-  /** The names of the members of its body. */
+  /** The names of its body fields. */
   readonly members: readonly string[];
 }
 

@@ -9,7 +9,7 @@ export interface CommandEnd {
   readonly output: string;
 }
 
-/** A built command in a process of its own, with only the given environment variables. */
+/** Runs a built operator command in its own process, with only the given environment variables. */
 export class OperatorCommand {
   readonly ended: Promise<CommandEnd>;
   readonly #child: ChildProcess;
@@ -33,7 +33,7 @@ export class OperatorCommand {
     this.ended = once(this.#child, 'close').then(([code]) => ({ code: code as number | null, output }));
   }
 
-  /** Closes the output, as `| head -1` does after the first line. */
+  /** Closes stdout, as `| head -1` does after the first line. */
   closeOutput(): this {
     this.#child.stdout?.destroy();
     return this;

@@ -60,18 +60,18 @@ export interface ReceivedSpan {
 const valuesOf = (attributes: readonly Attribute[]): Readonly<Record<string, unknown>> =>
   Object.fromEntries(attributes.map(({ key, value }) => [key, Object.values(value)[0]]));
 
-/** A receiver of OTLP over HTTP in JSON, in place of a collector. */
+/** A fake collector that receives OTLP/HTTP JSON. */
 export class OtlpReceiver {
   readonly spans: ReceivedSpan[] = [];
   readonly metrics: OtlpMetric[][] = [];
   readonly resources: Readonly<Record<string, unknown>>[] = [];
   readonly headers: NodeJS.Dict<string | string[]>[] = [];
-  /** The text of all requests. */
+  /** The bodies of all requests. */
   text = '';
   status = 200;
-  /** Whether answers go on for ever. */
+  /** Whether responses never end. */
   isEndless = false;
-  /** The number of bytes of such answers. */
+  /** The bytes written to endless responses. */
   saidBytes = 0;
   readonly #server: Server;
 
@@ -111,7 +111,7 @@ export class OtlpReceiver {
     return `http://127.0.0.1:${(this.#server.address() as AddressInfo).port}`;
   }
 
-  /** Resolves with the spans of the trace when all of these have arrived, each named `node name` or `name`. */
+  /** Resolves with the trace's spans once all of `names` have arrived. Each is either `name` or `node name`. */
   async trace(id: string, names: readonly string[], withinMs = patienceMs): Promise<readonly ReceivedSpan[]> {
     const findSpans = (seen: (names: ReadonlySet<string>) => ReadonlySet<string>): false | readonly ReceivedSpan[] => {
       const spans = this.spans.filter(({ trace }) => trace === id);

@@ -20,9 +20,8 @@ const helpers = ['pack-modules.ts', 'packed-modules.cjs', 'quick-passwords.cjs',
 );
 
 /**
- * Packs all modules that the built server loads when it starts, and makes every `NodeProcess` start from the pack. The
- * pack is valid until other packages are installed or needed. Files of the server that have changed are compiled as
- * usual.
+ * Bundles all modules that the built server loads at startup, and makes every `NodeProcess` start from the bundle. The
+ * bundle stays valid until the installed or required packages change. Changed server files are compiled as usual.
  */
 export async function packModules(): Promise<void> {
   const directory = join(parent, `modules-${key()}`);
@@ -52,14 +51,14 @@ async function write(directory: string): Promise<void> {
   const draft = mkdtempSync(join(parent, 'draft-'));
   try {
     await record(draft);
-    // Another test run may have been faster.
+    // Another test run may have finished first.
     if (!existsSync(directory)) renameSync(draft, directory);
   } finally {
     rmSync(draft, { recursive: true, force: true });
   }
 }
 
-/** Records the loaded modules first, then the code that V8 compiles from them. */
+/** Records the loaded modules first, then V8's code cache for them. */
 async function record(draft: string): Promise<void> {
   const preload = join(draft, 'preload.cjs');
   const call = (helper: string, how: string): string =>
@@ -77,5 +76,5 @@ async function startOnce(): Promise<void> {
   await node.start();
   const { code } = await node.stop();
   rmSync(data, { recursive: true, force: true });
-  if (code !== 0) throw new Error(`the node that shows what a start loads ended with ${code}:\n${node.output}`);
+  if (code !== 0) throw new Error(`the node that records the startup modules exited with ${code}:\n${node.output}`);
 }

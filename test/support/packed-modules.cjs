@@ -1,5 +1,5 @@
-// Lets a process of the tests load the server in half the time: every package that a start needs comes from one file, with the
-// code that V8 made of it. `pack-modules.ts` writes that file. Modules are as apart as on disk; threads load theirs as always.
+// Halves the server's load time in tests: every package needed at startup comes from one file, with V8's code cache.
+// `pack-modules.ts` writes that file. Modules stay as isolated as on disk, and worker threads load theirs normally.
 const Module = require('node:module');
 const { existsSync, readFileSync, writeFileSync } = require('node:fs');
 const { dirname, join } = require('node:path');
@@ -8,10 +8,13 @@ const vm = require('node:vm');
 const { isMainThread } = require('node:worker_threads');
 
 const importModuleDynamically = vm.constants.USE_MAIN_CONTEXT_DEFAULT_LOADER;
-/** `npm run build` ends a file with the hash of its source: V8 itself would take the code of any text of this length. */
+/**
+ * `npm run build` ends each file with the hash of its source. V8 alone would accept cached code for any source of the
+ * same length.
+ */
 const markOf = (text) => text.slice(-66);
 
-/** Without code in `directory` yet, the process writes it there when it ends. */
+/** If `directory` has no code cache yet, the process writes one when it exits. */
 exports.use = (directory) => {
   if (!isMainThread) return;
   const codeFile = join(directory, 'code');

@@ -30,7 +30,7 @@ export async function aMigratedDatabase(): Promise<TestDatabase> {
   return createTestDatabase(template);
 }
 
-/** A state machine and its persister on a log that never fails: a node without network, disk and features. */
+/** A state machine and its persister on a log that never fails: a node without network, disk or features. */
 export class PersistedNode {
   readonly warnings: string[] = [];
   readonly durable: number[] = [];
@@ -46,7 +46,7 @@ export class PersistedNode {
     this.fatal = new Promise((resolve) => (this.#onFatal = resolve));
   }
 
-  /** Starts as a node does: restores the state from the database, and replays the log after it. */
+  /** Boots like a node: restores the state from the database, then replays the rest of the log. */
   static async boot(
     dataSource: DataSource,
     options: Partial<PersisterOptions> = {},
@@ -74,7 +74,7 @@ export class PersistedNode {
     return this.machine.position.index;
   }
 
-  /** Applies these changes in one step, each as an entry. */
+  /** Applies these changes in one batch, one entry each. */
   change(...changes: readonly RowChanges[]): number {
     const entries = changes.map((change, n) => changeEntry(this.index + 1 + n, change));
     this.entries.push(...entries);

@@ -10,7 +10,7 @@ import { freePort } from './free-port';
 import { isRoot, queryOnce } from './postgres-directory';
 import { TcpProxy } from './tcp-proxy';
 
-// Debian installs it in a folder that is only in the path of root.
+// Debian installs it in a folder that is only on root's PATH.
 process.env['PATH'] = `${process.env['PATH']}${delimiter}/usr/sbin`;
 const missing = withoutTools('pgbouncer');
 export const withoutPgBouncer = installedByGate(missing && `${missing} (apt-get install pgbouncer)`);
@@ -18,9 +18,9 @@ export const withoutPgBouncer = installedByGate(missing && `${missing} (apt-get 
 export type PoolMode = 'session' | 'transaction' | 'statement';
 
 export interface PoolerOptions {
-  /** With key and certificate, it accepts only connections over TLS. */
+  /** With a key and certificate, it accepts only TLS connections. */
   readonly tls?: { readonly key: string; readonly cert: string };
-  /** Whether a session with the server is closed when a client releases it, so that the next client gets a new one. */
+  /** Whether a server session is closed when a client releases it, so that the next client gets a new one. */
   readonly opensSessionEachTime?: boolean;
 }
 
@@ -35,7 +35,7 @@ export class PgBouncer {
 
   static async before(databaseUrl: string, mode: PoolMode, options: PoolerOptions = {}): Promise<PgBouncer> {
     const { tls, opensSessionEachTime = false } = options;
-    // The socket of the test server accepts only its own account, so the pooler connects through a proxy.
+    // The test server's socket accepts only its own OS user, so the pooler connects through a proxy.
     const proxy = await TcpProxy.before(databaseUrl);
     const { port: serverPort, username, pathname } = new URL(proxy.url);
     const port = await freePort();
@@ -59,7 +59,7 @@ export class PgBouncer {
     const url = `postgresql://${username}@127.0.0.1:${port}${pathname}`;
     const bouncer = new PgBouncer(url, child, proxy, directory);
     const own = tls ? `${url}?sslmode=no-verify` : url;
-    await eventually('the pooler answers', () => queryOnce(own, 'SELECT 1').catch(() => undefined));
+    await eventually('the pooler responds', () => queryOnce(own, 'SELECT 1').catch(() => undefined));
     return bouncer;
   }
 

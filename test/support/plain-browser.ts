@@ -4,22 +4,22 @@ interface Page {
   readonly text: string;
 }
 
-/** Follows links and fills forms as a browser does, with its cookies, but runs no script. */
+/** A minimal browser: follows redirects, submits forms and keeps cookies, but runs no scripts. */
 export class PlainBrowser {
   readonly #cookies = new Map<string, Map<string, string>>();
 
-  /** The cookies that a page at this address would send. */
+  /** The Cookie header for this URL. */
   cookiesAt(url: string): string {
     const { host } = new URL(url);
     return [...(this.#cookies.get(host) ?? [])].map(([name, value]) => `${name}=${value}`).join('; ');
   }
 
-  /** Deletes what the site has kept here, as after signing out there. */
+  /** Deletes the site's cookies, as if the user signed out there. */
   forget(url: string): void {
     this.#cookies.delete(new URL(url).host);
   }
 
-  /** Goes on until it is sent nowhere else, or `until` says that this is the place. */
+  /** Follows redirects until there are no more, or until `until` matches the URL. */
   async open(
     address: string,
     { body, until = () => false }: { readonly body?: URLSearchParams; readonly until?: (url: string) => boolean } = {},
@@ -30,7 +30,7 @@ export class PlainBrowser {
       const answer = await fetch(url, {
         method: form ? 'POST' : 'GET',
         headers: {
-          // Each request may reach another node.
+          // Close the connection, so that each request can reach a different node.
           ...{ accept: 'text/html,*/*;q=0.8', cookie: this.cookiesAt(url), connection: 'close' },
           ...(form && { 'content-type': 'application/x-www-form-urlencoded' }),
         },
@@ -43,10 +43,10 @@ export class PlainBrowser {
       if (next === null) return { url, status: answer.status, text };
       [url, form] = [new URL(next, url).href, undefined];
     }
-    throw new Error(`it is sent on and on, at last to ${url}`);
+    throw new Error(`too many redirects, the last one to ${url}`);
   }
 
-  /** Fills the only form of the page. */
+  /** Submits the page's only form. */
   submit(
     { url, text }: Page,
     fields: Readonly<Record<string, string>>,

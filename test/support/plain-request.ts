@@ -9,12 +9,14 @@ export interface Sent {
 
 export interface PlainAnswer {
   readonly status: number;
-  /** With its head. */
+  /** Includes the headers. */
   readonly text: string;
   readonly body: string;
 }
 
-/** As `fetch`, which refuses some headers and methods. An answer without an end counts as it is after `waitsMs`. */
+/**
+ * Like `fetch`, but allows any header and method. A response that has not ended after `timeoutMs` is returned as it is.
+ */
 export function send(url: string, { method, path, headers = {}, body }: Sent, waitsMs: number): Promise<PlainAnswer> {
   return new Promise((resolve, reject) => {
     const asked = request(url, { method: method.toUpperCase(), path, headers, agent: false }, (answer) => {

@@ -9,7 +9,7 @@ export const isRoot = process.geteuid?.() === 0;
 
 const enoughBytes = 2 * 1024 ** 3;
 
-/** A directory in memory if that is large enough: /dev/shm of a container often has only 64 MB. */
+/** A RAM-backed directory if it is large enough: a container's /dev/shm often has only 64 MB. */
 export function fastDirectory(): string {
   try {
     accessSync('/dev/shm', constants.W_OK);
@@ -21,8 +21,8 @@ export function fastDirectory(): string {
 }
 
 /**
- * A directory that is removed with the suite. It is created on the first use, so a suite without tests creates none.
- * Other users may enter it, because the server does not run as root.
+ * A temporary directory for a suite. It is created on first use, so a suite without tests creates none. Other OS users
+ * can enter it, because the server does not run as root.
  */
 export function temporaryDirectory(parent = fastDirectory()): { readonly path: string; remove(): void } {
   let made: string | undefined;
@@ -41,8 +41,8 @@ export function temporaryDirectory(parent = fastDirectory()): { readonly path: s
 }
 
 /**
- * Removes directories with this prefix and the id of a process that has ended. The servers of a killed test run have
- * stopped by themselves.
+ * Removes the directories with this prefix whose owning process has exited. The servers of a killed test run stop on
+ * their own.
  */
 export async function removeAbandoned(parent: string, prefix: string): Promise<void> {
   for (const name of await readdir(parent)) {

@@ -9,10 +9,10 @@ import { createInterface } from 'node:readline';
 import type { HostReport } from './postgres-host';
 
 const root = join(__dirname, '..', '..');
-/** The wrapper of PostgreSQL, and the libraries that it uses. */
+/** The embedded PostgreSQL wrapper and the libraries that it uses. */
 const folders = ['apps/server/src/database/embedded-postgres', 'libs/raft-node/src', 'libs/raft/src'];
 
-/** The host and the wrapper, compiled on the first use so that plain Node runs them without jest. */
+/** Compiles the host and the wrapper on first use, so that plain Node.js can run them without Jest. */
 export function compiledHost(): { readonly program: string; remove(): void } {
   let out: string | undefined;
   return {
@@ -49,7 +49,7 @@ function sourcesIn(folder: string): readonly string[] {
 
 type Event = HostReport['event'];
 
-/** The host in a process group of its own, like a program started from a terminal. */
+/** The host in its own process group, like a program started from a terminal. */
 export class HostProcess {
   readonly reports: HostReport[] = [];
   readonly ended: Promise<number | null>;
@@ -84,18 +84,18 @@ export class HostProcess {
     process.kill(this.processId, signal);
   }
 
-  /** What Ctrl-C does: the terminal signals the whole foreground process group. */
+  /** Like Ctrl-C: the terminal signals the whole foreground process group. */
   killGroup(signal: NodeJS.Signals): void {
     process.kill(-this.processId, signal);
   }
 
-  /** Resolves with the first report of this kind. Rejects if the process ends without one. */
+  /** Resolves with the first report of this kind. Rejects if the process exits without one. */
   async until<E extends Event>(event: E): Promise<Extract<HostReport, { event: E }>> {
     for (;;) {
       const found = this.reports.find((report): report is Extract<HostReport, { event: E }> => report.event === event);
       if (found !== undefined) return found;
       if (this.closed) {
-        throw new Error(`The host ended without "${event}": ${JSON.stringify(this.reports)}`);
+        throw new Error(`The host exited without "${event}": ${JSON.stringify(this.reports)}`);
       }
       await new Promise<void>((resolve) => this.watchers.add(resolve));
     }

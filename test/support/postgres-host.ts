@@ -2,8 +2,8 @@ import { Client } from 'pg';
 import { startEmbeddedPostgres } from '../../apps/server/src/database/embedded-postgres/embedded-postgres';
 
 /**
- * A process with an embedded database, for tests that end such a process in every possible way. It prints each event as
- * a line of JSON. On a signal it stops like a server: first its work, then the database.
+ * A process with an embedded database, for tests that terminate it in every possible way. It prints each event as a
+ * JSON line. On a signal it shuts down like a server: it finishes its work, then stops the database.
  */
 export type HostReport =
   | { readonly event: 'log'; readonly message: string }
@@ -25,7 +25,7 @@ async function main(): Promise<void> {
   client.on('error', (error) => report({ event: 'failed', message: error.message }));
   await client.connect();
   const shutDown = async (): Promise<void> => {
-    // By now a signal that also reached PostgreSQL would have ended it.
+    // If the signal had also reached PostgreSQL, it would have stopped by now.
     await new Promise((resolve) => setTimeout(resolve, 500));
     const answer = await client.query('SELECT 1');
     report({ event: 'worked-after-signal', rows: answer.rowCount ?? 0 });
@@ -37,7 +37,7 @@ async function main(): Promise<void> {
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
     process.once(signal, () => void shutDown().catch((error: unknown) => fail(error)));
   }
-  setInterval(() => undefined, 60_000); // as a listening server would, keeps the process
+  setInterval(() => undefined, 60_000); // keeps the process alive, as a listening server would
   report({ event: 'started', url: database.connectionUrl, postgres: database.processId ?? 0 });
 }
 

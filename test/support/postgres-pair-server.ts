@@ -13,7 +13,7 @@ import { queryOnce } from './postgres-directory';
 
 const administrator = 'config_guardian';
 
-/** Folders whose files each server creates when it starts, so a copy does not need them. */
+/** Folders whose files each server creates at startup, so a copy does not need them. */
 const ownFolders = [
   'pg_dynshmem',
   'pg_notify',
@@ -31,13 +31,13 @@ export interface PairServerPlace {
   readonly directory: string;
   readonly port: number;
   readonly runnable: RunnableServer;
-  /** Whether acknowledged writes survive a crash of the machine. */
+  /** Whether acknowledged writes survive a machine crash. */
   readonly isSynced: boolean;
 }
 
 /**
- * One of two PostgreSQL servers that replace each other. It is started, killed and copied in the same way as an
- * operator's server.
+ * One of two PostgreSQL servers that fail over to each other. It is started, killed and copied the way an operator
+ * would.
  */
 export class PairServer {
   readonly address: string;
@@ -64,7 +64,7 @@ export class PairServer {
     return this.isRunning ? this.#postmaster?.processId : undefined;
   }
 
-  /** The address for its administrator. */
+  /** The administrator's connection URL. */
   get url(): string {
     return `postgresql://${administrator}@${this.address}/postgres`;
   }
@@ -73,7 +73,7 @@ export class PairServer {
     return queryOnce(this.url, text);
   }
 
-  /** Creates an empty server, which accepts all users of this machine without a password. */
+  /** Creates an empty server that trusts all local users. */
   async initialise(): Promise<void> {
     await this.#emptied();
     await handOver(this.#cluster, this.place.runnable.account);
@@ -86,7 +86,7 @@ export class PairServer {
     await writeFile(join(this.#cluster, 'pg_hba.conf'), `${trusted.join('\n')}\n`);
   }
 
-  /** Copies the data of another server, which may be running, and follows that server from the next start on. */
+  /** Copies the data of another server, which may be running, and replicates from it after the next start. */
   async copy(source: PairServer): Promise<void> {
     await this.#emptied();
     const client = new Client({ connectionString: source.url });
@@ -106,11 +106,11 @@ export class PairServer {
     await handOver(this.#cluster, this.place.runnable.account);
   }
 
-  /** Makes a running standby follow this server. Without one, it receives nothing more and reports no error. */
+  /** Points a running standby at `source`. Without a source it silently stops receiving. */
   async follow(source: PairServer | undefined): Promise<void> {
     await this.#writeSource(source);
     await this.query('SELECT pg_reload_conf()');
-    await eventually(`${this.name} receives from ${source?.name ?? 'nobody'}`, async () => {
+    await eventually(`${this.name} replicates from ${source?.name ?? 'no server'}`, async () => {
       const [row] = await this.query("SELECT 1 FROM pg_stat_wal_receiver WHERE status = 'streaming'");
       return (row !== undefined) === (source !== undefined);
     });
@@ -122,7 +122,7 @@ export class PairServer {
       ...{ listen_addresses: '127.0.0.1', port: String(port), unix_socket_directories: '' },
       ...{ max_connections: '200', timezone: 'UTC', log_timezone: 'UTC' },
       ...(!isSynced && { fsync: 'off' }),
-      // The log is kept long enough for a standby that comes back, which looks for it often.
+      // Keep enough WAL for a returning standby, and make it retry often.
       ...{ wal_keep_size: '256MB', wal_retrieve_retry_interval: '50ms' },
     };
     this.#postmaster = Postmaster.spawn(runnable, this.#cluster, settings, this.#log);
@@ -131,14 +131,14 @@ export class PairServer {
   }
 
   /**
-   * Decides whether commits wait until a standby has them on disk. The checkpointer tells the sessions, so a later
-   * checkpoint proves that it knows.
+   * Turns synchronous replication on or off. The checkpointer passes the setting on to sessions, so a later checkpoint
+   * proves that it has taken effect.
    */
   async waitForStandby(waits: boolean): Promise<void> {
     const names = waits ? '*' : '';
     await this.query(`ALTER SYSTEM SET synchronous_standby_names = '${names}'`);
     await this.query('SELECT pg_reload_conf()');
-    await eventually(`${this.name} has read its settings`, async () => {
+    await eventually(`${this.name} has reloaded its settings`, async () => {
       const [row] = await this.query('SHOW synchronous_standby_names');
       return row?.['synchronous_standby_names'] === names;
     });
@@ -146,38 +146,39 @@ export class PairServer {
   }
 
   /**
-   * Ends the wait of all commits for a standby that does not answer, as an administrator may do when they hang. Then
-   * every session sees their changes, which no other disk has. Resolves with the number of such commits.
+   * Releases all commits that are waiting for an unresponsive standby, as an administrator might. Their changes become
+   * visible although no other disk has them. Resolves with the number of such commits.
    */
   async endWaits(how: 'pg_cancel_backend' | 'pg_terminate_backend'): Promise<number> {
     const rows = await this.query(`SELECT ${how}(pid) FROM pg_stat_activity WHERE wait_event = 'SyncRep'`);
     return rows.length;
   }
 
-  /** Makes this standby the primary. Resolves when it accepts writes. */
+  /** Promotes this standby. Resolves when it accepts writes. */
   async promote(): Promise<void> {
     await this.query('SELECT pg_promote(true, 240)');
-    // Makes a first write: the transaction needs an id, and its commit is logged.
+    // Force a first write: the transaction needs an ID, so its commit is logged.
     await this.query('SELECT pg_current_xact_id()');
   }
 
-  /** Stops all processes without closing connections, until the server is killed. */
+  /** Suspends all processes without closing connections, until the server is killed. */
   freeze(): void {
     if (this.processId !== undefined) FrozenPostgres.freeze(this.#cluster, this.processId);
   }
 
-  /** Kills all processes at once, as if the machine died. */
+  /** Kills all processes immediately, as if the machine died. */
   async kill(): Promise<void> {
     const postmaster = this.#postmaster;
     if (postmaster === undefined) return;
     const left = (): number[] => postgresProcessesOf(this.#cluster, postmaster.processId);
-    await eventually(`${this.name} has ended`, () => {
+    await eventually(`${this.name} has exited`, () => {
       const processes = left();
       for (const processId of processes) signal(processId, 'SIGKILL');
       return processes.length === 0;
     });
-    // The end of the server does not keep this process alive, and a benchmark waits for nothing else.
-    await eventually(`${this.name} is known to have ended`, () => !postmaster.isRunning);
+    // Poll, because waiting for the server's exit does not keep this process alive, and a benchmark has nothing else
+    // pending.
+    await eventually(`the exit of ${this.name} has been observed`, () => !postmaster.isRunning);
   }
 
   async close(): Promise<void> {
@@ -207,8 +208,8 @@ function signal(processId: number, name: NodeJS.Signals): void {
 }
 
 /**
- * Copies the files of a running server. Files may appear and disappear meanwhile, and its log repairs those that were
- * copied during a write.
+ * Copies the files of a running server. Files may appear and disappear meanwhile, and WAL replay repairs those copied
+ * mid-write.
  */
 async function copyTree(from: string, to: string, isTop = true): Promise<void> {
   for (const entry of await readdir(from, { withFileTypes: true })) {

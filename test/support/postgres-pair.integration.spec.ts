@@ -4,7 +4,7 @@ import { queryOnce } from './postgres-directory';
 import { PostgresPair } from './postgres-pair';
 import type { PairServer } from './postgres-pair-server';
 
-/** A session of the service, whose end is no error of the test. */
+/** A client session whose termination does not fail the test. */
 async function session(url: string): Promise<Client> {
   const client = new Client({ connectionString: url });
   client.on('error', () => undefined);
@@ -34,7 +34,7 @@ describe('a pair of PostgreSQL servers', () => {
     pair = await PostgresPair.start();
     await queryOnce(pair.urlOf(), 'CREATE TABLE note (text text)');
   });
-  // Each test leaves a whole pair, and its notes to none but itself.
+  // Each test leaves a complete pair and an empty table.
   afterEach(async () => {
     await pair.complete();
     await queryOnce(pair.urlOf(), 'DELETE FROM note');
@@ -44,7 +44,7 @@ describe('a pair of PostgreSQL servers', () => {
     await Promise.all(opened.map((client) => client.end().catch(() => undefined)));
   });
 
-  it('keeps what was acknowledged when the primary dies, and becomes a pair again', async () => {
+  it('keeps acknowledged writes when the primary dies, and forms a pair again', async () => {
     const link = await pair.link();
     for (const text of ['one', 'two']) {
       await queryOnce(pair.urlOf(link), `INSERT INTO note VALUES ('${text}')`);
@@ -57,7 +57,7 @@ describe('a pair of PostgreSQL servers', () => {
     expect(await notes(pair.urlOf(link))).toEqual(['one', 'two']);
   });
 
-  it('acknowledges nothing that the standby does not have, and shows it when the waiting is cancelled', async () => {
+  it('does not acknowledge a write that the standby lacks, but exposes it once the wait is cancelled', async () => {
     const writer = await open(pair.urlOf());
     const notices: (string | undefined)[] = [];
     writer.on('notice', ({ message }) => notices.push(message));
@@ -69,12 +69,12 @@ describe('a pair of PostgreSQL servers', () => {
     await written;
     expect(notices.join()).toMatch(/canceling wait for synchronous replication/);
     expect(await notes(pair.urlOf())).toEqual(['alone']);
-    // The standby never had it: a failover takes it away again.
+    // The standby never received it, so a failover loses it.
     await pair.failOver();
     expect(await notes(pair.urlOf())).toEqual([]);
   });
 
-  it('can lose a primary that says nothing more to anybody', async () => {
+  it('can fail over from a primary that hangs', async () => {
     const link = await pair.link();
     const waiting = await open(pair.urlOf(link));
     await pair.failOver('hangs');
@@ -87,7 +87,7 @@ describe('a pair of PostgreSQL servers', () => {
     await ended;
   });
 
-  it('can leave the old primary alive, whose clients still read there and cannot write', async () => {
+  it('can leave the old primary running, where its clients can still read but not write', async () => {
     const link = await pair.link();
     const deposed = await open(pair.urlOf(link));
     await deposed.query("INSERT INTO note VALUES ('before')");

@@ -8,29 +8,30 @@ import { freePort } from './free-port';
 import { PairServer } from './postgres-pair-server';
 import { fastDirectory, removeAbandoned } from './postgres-directory';
 
-/** The name of the role and the database of the service. The role is no superuser, as with a managed PostgreSQL. */
+/** The service's role and database name. The role is not a superuser, as with a managed PostgreSQL. */
 const service = 'guardian';
 
 const prefix = 'postgres-pair-';
 
 export interface PairOptions {
-  /** The folder with the `bin` of another PostgreSQL than the embedded one, of version 15 or newer. */
+  /** The folder that contains `bin` of a PostgreSQL (15 or newer) to use instead of the embedded one. */
   readonly binaries?: string | undefined;
-  /** The directory of the data. The default is in memory. */
+  /** The data directory. Defaults to a RAM-backed one. */
   readonly directory?: string;
   /** Whether writes reach the disk before they are acknowledged. */
   readonly isSynced?: boolean;
 }
 
 /**
- * What happens to the old primary. `dies`: its connections end. `hangs`: it is silent, as if its machine is lost.
- * `lives`: it continues with its present clients, and takes itself for the primary.
+ * What happens to the old primary. `dies`: its connections are closed. `hangs`: it goes silent, as if its machine were
+ * lost. `lives`: it keeps serving its current clients, and still believes that it is the primary.
  */
 export type OldPrimary = 'dies' | 'hangs' | 'lives';
 
 /**
- * A highly available PostgreSQL as many teams have it: a standby streams from the primary, and has each commit on disk
- * before it is acknowledged. Clients connect through links that lead to the primary, like a service name or a balancer.
+ * A typical highly available PostgreSQL setup: a standby streams from the primary, and has each commit on disk before
+ * it is acknowledged. Clients connect through proxies ("links") that point to the primary, like a service name or a
+ * load balancer.
  */
 export class PostgresPair {
   readonly #links: LinkProxy[] = [];
@@ -86,14 +87,14 @@ export class PostgresPair {
     return link;
   }
 
-  /** The DATABASE_URL of a service. Without a link it leads to the server that is the primary now. */
+  /** A service's DATABASE_URL. Without a link, it points directly to the current primary. */
   urlOf(link?: LinkProxy): string {
     return `postgresql://${service}@${link?.address ?? this.#primary.address}/${service}`;
   }
 
   /**
-   * Promotes the standby, and then leads all links to it. Resolves with the milliseconds until it accepted a write. The
-   * new primary waits for no standby until `complete` has been called.
+   * Promotes the standby and points all links to it. Resolves with the milliseconds until it accepted a write. The new
+   * primary does not wait for a standby until `complete` is called.
    */
   async failOver(old: OldPrimary = 'dies'): Promise<number> {
     const began = performance.now();
@@ -110,12 +111,12 @@ export class PostgresPair {
     for (const link of this.#links) link.leadTo(this.#primary.address);
   }
 
-  /** Leads every other link back to the old primary, like a balancer or a resolver with outdated data. */
+  /** Points every second link back to the old primary, like a load balancer or DNS resolver with stale data. */
   misleadSome(): void {
     for (const [place, link] of this.#links.entries()) if (place % 2 === 0) link.leadTo(this.#standby.address);
   }
 
-  /** Makes the other server a standby, whatever it was before, and lets commits wait for it. */
+  /** Rebuilds the other server as a standby and turns on synchronous replication. */
   async complete(): Promise<void> {
     await this.#standby.copy(this.#primary);
     await this.#standby.start();

@@ -11,12 +11,12 @@ interface TestServer {
   users: number;
 }
 
-/** A global variable, because set-up and tear-down are loaded separately, and run for each project that names them. */
+/** A global, because setup and teardown are loaded separately and run once for each project that lists them. */
 const shared = globalThis as { configGuardianTestServer?: Promise<TestServer> };
 
 const prefix = 'config-guardian-tests-';
 
-/** Nothing is synced, because these databases need not survive a crash of the machine. */
+/** No syncing, because these databases need not survive a machine crash. */
 const settings = { fsync: 'off', full_page_writes: 'off', synchronous_commit: 'off', max_connections: '300' };
 
 export async function useTestServer(): Promise<void> {
@@ -38,7 +38,7 @@ async function startTestServer(): Promise<TestServer> {
   const parent = fastDirectory();
   await removeAbandoned(parent, prefix);
   const directory = join(parent, `${prefix}${process.pid}`);
-  await rm(directory, { recursive: true, force: true }); // of an earlier process of this number
+  await rm(directory, { recursive: true, force: true }); // left by an earlier process with this PID
   await mkdir(directory, { mode: 0o711 });
   const log = (level: string, message: string): void => {
     if (level !== 'info') console.error(message);

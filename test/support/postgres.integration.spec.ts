@@ -12,7 +12,7 @@ async function query(url: string, text: string): Promise<Record<string, unknown>
 }
 
 describe('test databases', () => {
-  it('prepares a template once, however many ask for it at the same time', async () => {
+  it('prepares a template only once for concurrent callers', async () => {
     let prepared = 0;
     const prepare = async (url: string): Promise<void> => {
       prepared += 1;
@@ -23,7 +23,7 @@ describe('test databases', () => {
     expect(new Set(names).size).toBe(1);
   });
 
-  it('copies the template into databases that do not see each other, and drops them with sessions open', async () => {
+  it('copies the template into isolated databases, and drops them even with open sessions', async () => {
     const template = await ensureTemplate('one_row', async (url) => {
       await query(url, "CREATE TABLE thing (name text); INSERT INTO thing VALUES ('of the template')");
     });
@@ -41,7 +41,7 @@ describe('test databases', () => {
     await other.drop();
   });
 
-  it('prepares a template again after a preparation that failed', async () => {
+  it('prepares a template again after a failed attempt', async () => {
     await expect(ensureTemplate('fails_first', () => Promise.reject(new Error('no')))).rejects.toThrow('no');
     const template = await ensureTemplate('fails_first', async (url) => {
       await query(url, 'CREATE TABLE thing (name text)');

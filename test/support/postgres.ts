@@ -1,16 +1,16 @@
 import { randomUUID } from 'node:crypto';
 import { Client } from 'pg';
 
-/** The variable in which the global set-up tells the workers the address of the server. */
+/** The variable in which the global setup passes the server's URL to the workers. */
 export const serverUrlVariable = 'TEST_POSTGRES_URL';
 
-/** The variable in which the global set-up of end-to-end tests names the database with the schema of a node. */
+/** The variable in which the end-to-end global setup passes the name of the migrated template database. */
 export const migratedTemplateVariable = 'TEST_MIGRATED_TEMPLATE';
 
 export interface TestDatabase {
   readonly name: string;
   readonly url: string;
-  /** Ends the sessions that still use the database, and removes it. */
+  /** Terminates any remaining sessions and drops the database. */
   drop(): Promise<void>;
 }
 
@@ -26,19 +26,19 @@ export async function createTestDatabase(template = 'template0'): Promise<TestDa
   return { name, url: urlOf(name), drop };
 }
 
-/** Creates a database with the schema of a node. */
+/** Creates a migrated database for a node. */
 export const createNodeDatabase = (): Promise<TestDatabase> =>
   createTestDatabase(process.env[migratedTemplateVariable]);
 
 /**
- * Returns the name of a database to copy. The first worker that asks creates it: `prepare` gets the URL of an empty
- * database, and closes its connections before it resolves. Other workers wait. If `prepare` fails, the next one tries
- * again.
+ * Returns the name of a template database. The first worker to ask creates it while the others wait: `prepare` gets the
+ * URL of an empty database, and must close its connections before it resolves. If `prepare` fails, the next worker
+ * tries again.
  */
 export async function ensureTemplate(name: string, prepare: (url: string) => Promise<void>): Promise<string> {
   const template = `template_${name}`;
   return onServer(async (admin) => {
-    await admin.query('SELECT pg_advisory_lock(hashtextextended($1, 0))', [template]); // freed with the session
+    await admin.query('SELECT pg_advisory_lock(hashtextextended($1, 0))', [template]); // released when the session ends
     const found = await admin.query('SELECT 1 FROM pg_database WHERE datname = $1', [template]);
     if (found.rowCount !== 0) return template;
     const draft = `draft_${name}`;
@@ -59,7 +59,7 @@ function serverUrl(): string {
   const url = process.env[serverUrlVariable];
   if (url === undefined) {
     throw new Error(
-      `${serverUrlVariable} is not set: only the jest projects with the PostgreSQL global set-up have it.`,
+      `${serverUrlVariable} is not set: it is available only in Jest projects that use the PostgreSQL global setup.`,
     );
   }
   return url;

@@ -10,7 +10,8 @@ export interface Problem {
 }
 
 /**
- * Returns the problem in an answer. Throws unless it is this one, with everything that RFC 9457 and the API require.
+ * Asserts that the response is an RFC 9457 problem with this status, this code and the headers that the API requires,
+ * and returns it.
  */
 export function problemIn(answer: Response, status: number, code: string): Problem {
   const { headers, body } = answer;

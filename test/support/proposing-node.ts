@@ -13,14 +13,14 @@ import type { Applied } from '../../apps/server/src/consensus/state-machine';
 import { StateMachine } from '../../apps/server/src/consensus/state-machine';
 import { createRegistry } from './every-feature';
 
-/** A command that a node proposes. */
+/** A command to propose. */
 export interface Attempt {
   readonly command: CommandDefinition;
   readonly payload: object;
-  /** The user; null for requests without one. With `isSystem`, the node itself. */
+  /** The user ID, or null for an anonymous request. Ignored if `isSystem` is set. */
   readonly actor: string | null;
   readonly isSystem?: boolean;
-  /** The token for programs that the actor's program has. */
+  /** The API token that the actor authenticated with. */
   readonly tokenId?: string | undefined;
   readonly commandId: string;
   readonly fingerprint: string;
@@ -35,8 +35,8 @@ interface Waiting {
 }
 
 /**
- * The real service with a real state machine, and a log in memory that commits on request. All commands between two
- * commits have their dry run in the same state, like simultaneous requests.
+ * The real ConsensusService and state machine over an in-memory log that commits on demand. All commands proposed
+ * between two commits dry-run against the same state, like concurrent requests.
  */
 export class ProposingNode {
   readonly log: CommittedEntry[] = [];
@@ -67,8 +67,8 @@ export class ProposingNode {
   }
 
   /**
-   * Does a dry run and proposes the command. Settles after the next commit, or at once if the command does not reach
-   * the log.
+   * Dry-runs and proposes the command. Settles after the next commit, or immediately if the command never reaches the
+   * log.
    */
   propose(attempt: Attempt): Result {
     const { command, payload, isSystem = false } = attempt;
@@ -76,19 +76,19 @@ export class ProposingNode {
     return this.service.execute(command, payload, contextOf(attempt));
   }
 
-  /** Returns the outcome that it would have now. */
+  /** Returns the outcome that the command would have in the current state. */
   dryRun(attempt: Attempt): Outcome {
     return this.service.dryRun(attempt.command, attempt.payload, contextOf(attempt));
   }
 
-  /** Applies the entries as part of a snapshot, so those who wait for them are not told. */
+  /** Applies the pending entries as if a snapshot had been installed, so the proposers never learn their outcomes. */
   install(): void {
-    const unknown = new LogError('outcome-unknown', 'not seen to be committed in time');
+    const unknown = new LogError('outcome-unknown', 'timed out waiting for the entry to commit');
     for (const waiting of this.#waiting) waiting.resolve = () => waiting.reject(unknown);
     this.commit();
   }
 
-  /** Commits and applies everything that was proposed, in order. Throws any error that would halt the node. */
+  /** Commits and applies all pending proposals in order. Rethrows any error that would halt the node. */
   commit(elapsedMs = 1): void {
     const waiting = this.#waiting;
     this.#waiting = [];

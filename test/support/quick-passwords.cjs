@@ -1,8 +1,8 @@
-// Hashing or checking a password takes a fifth of a second of a core, on purpose, and tests do it at every start and login.
-// Here a new hash has the lowest cost, and it tells whoever checks it.
+// Lowers the bcrypt cost in tests. Hashing or verifying a password deliberately takes 200 ms of CPU time, and tests do
+// it at every start and login. The cost is stored in the hash, so verification gets faster too.
 const bcrypt = require('@node-rs/bcrypt');
 
 const { hash } = bcrypt;
-const lowest = 4;
+const minCost = 4;
 bcrypt.hash = (password, cost, ...more) =>
-  hash(password, process.env.TEST_PASSWORDS === 'real' ? cost : lowest, ...more);
+  hash(password, process.env.TEST_PASSWORDS === 'real' ? cost : minCost, ...more);

@@ -8,8 +8,8 @@ export interface RawAnswer {
 }
 
 /**
- * Sends these bytes unchanged, for requests that no client library would send. Resolves with everything that the server
- * sent before it closed the connection.
+ * Sends raw bytes, for requests that no client library would send. Resolves with everything that the server sent before
+ * closing the connection.
  */
 export async function sendRaw(url: string, ...parts: readonly (string | Uint8Array)[]): Promise<RawAnswer> {
   const { hostname, port } = new URL(url);
@@ -31,7 +31,7 @@ function received(socket: Socket): Promise<string> {
   return new Promise((resolve, reject) => {
     socket.on('data', (chunk) => chunks.push(chunk));
     socket.once('error', (error) => (failure = error));
-    // If the server answers before everything was sent, a reset may follow the answer.
+    // If the server responds before the request is fully sent, a connection reset may follow the response.
     socket.once('close', () =>
       failure && chunks.length === 0 ? reject(failure) : resolve(Buffer.concat(chunks).toString('utf8')),
     );

@@ -32,7 +32,7 @@ export interface ReadApp {
   readonly events: DomainEvents;
 }
 
-/** Starts an application with only the read API, on this state. */
+/** Starts an application that serves only the read API from this state machine. */
 export async function aReadApp(machine: MachineWithLog): Promise<ReadApp> {
   const { consensus, events } = aConsensus(machine);
   const module = await Test.createTestingModule({

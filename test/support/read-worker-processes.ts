@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import type { NodeProcess } from './node-process';
 
-/** The process ids of the node's read workers, or of those without a node after it has died. */
+/** Returns the PIDs of the node's read workers. */
 export function workersOf(node: Pick<NodeProcess, 'pid'>): readonly number[] {
   return processes()
     .filter(({ parent }) => parent === node.pid)
@@ -10,21 +10,21 @@ export function workersOf(node: Pick<NodeProcess, 'pid'>): readonly number[] {
 
 export const isRunning = (processId: number): boolean => processes().some((one) => one.processId === processId);
 
-/** The path of the socket on which the node answers its workers. */
+/** Returns the path of the Unix socket on which the node serves its workers. */
 export function socketOf(node: Pick<NodeProcess, 'pid'>): string {
   const own = new Set(
     readdirSync(`/proc/${node.pid}/fd`).map((fd) => {
       try {
         return /^socket:\[(\d+)\]$/.exec(readlinkSync(`/proc/${node.pid}/fd/${fd}`))?.[1];
       } catch {
-        // The file was closed meanwhile.
+        // The file descriptor was closed during the scan.
         return undefined;
       }
     }),
   );
   const sockets = readFileSync('/proc/net/unix', 'utf8').matchAll(/ (\d+) (\/\S*\/node)$/gm);
   const [, , path] = [...sockets].find(([, inode]) => own.has(inode)) ?? [];
-  if (path === undefined) throw new Error('the node has no socket for workers');
+  if (path === undefined) throw new Error('the node has no worker socket');
   return path;
 }
 
@@ -36,7 +36,7 @@ function processes(): readonly { readonly processId: number; readonly parent: nu
       const parent = Number(/^PPid:\s*(\d+)$/m.exec(readFileSync(`/proc/${name}/status`, 'utf8'))?.[1]);
       return [{ processId: Number(name), parent }];
     } catch {
-      // The process has ended meanwhile.
+      // The process exited during the scan.
       return [];
     }
   });

@@ -1,5 +1,5 @@
-// Notes which modules a process loads, and from where, and writes them down for `packed-modules.cjs` when the process ends.
-// ES modules become CommonJS, as they do for the suites that jest runs.
+// Records which modules a process loads and how they resolve, and writes the result for `packed-modules.cjs` on exit.
+// ES modules are converted to CommonJS, as they are under Jest.
 const { transformSync } = require('@swc/core');
 const Module = require('node:module');
 const { readFileSync, writeFileSync } = require('node:fs');
@@ -19,9 +19,9 @@ exports.into = (directory) => {
   const links = {};
   const texts = new Map();
   const find = Module._resolveFilename;
-  Module._resolveFilename = function (request, parent, isMain, asked) {
-    const found = find.call(this, request, parent, isMain, asked);
-    if (asked === undefined && parent?.filename && !Module.isBuiltin(request))
+  Module._resolveFilename = function (request, parent, isMain, resolveOptions) {
+    const found = find.call(this, request, parent, isMain, resolveOptions);
+    if (resolveOptions === undefined && parent?.filename && !Module.isBuiltin(request))
       (links[parent.filename] ??= {})[request] = found;
     return found;
   };
@@ -35,32 +35,32 @@ exports.into = (directory) => {
 
   process.on('exit', () => {
     const isPackaged = (filename) => filename.includes(`${sep}node_modules${sep}`);
-    // V8 keeps a text in half the memory when it has no other characters.
+    // V8 stores an ASCII-only string in half the memory.
     const isAscii = (filename) => /^[\0-\x7f]*$/.test(texts.get(filename));
-    const asMember = (filename) =>
+    const toProperty = (filename) =>
       `${JSON.stringify(filename)}: function (exports, require, module, __filename, __dirname) {${texts.get(filename)}\n}`;
-    const asObject = (filenames) => `({\n${filenames.map(asMember).join(',\n')}\n})`;
+    const toObject = (filenames) => `({\n${filenames.map(toProperty).join(',\n')}\n})`;
     const packaged = [...texts.keys()].filter(isPackaged);
     const own = [...texts.keys()].filter((filename) => !isPackaged(filename));
-    writeFileSync(join(directory, 'packages.js'), asObject(packaged.filter(isAscii)));
-    writeFileSync(join(directory, 'packages-in-unicode.js'), asObject(packaged.filter((each) => !isAscii(each))));
+    writeFileSync(join(directory, 'packages.js'), toObject(packaged.filter(isAscii)));
+    writeFileSync(join(directory, 'packages-in-unicode.js'), toObject(packaged.filter((each) => !isAscii(each))));
     writeFileSync(join(directory, 'links.json'), JSON.stringify({ links, own }));
   });
 };
 
 function isEsModule(filename) {
   if (filename.endsWith('.mjs')) return true;
-  return !filename.endsWith('.cjs') && typeIn(dirname(filename)) === 'module';
+  return !filename.endsWith('.cjs') && findPackageType(dirname(filename)) === 'module';
 }
 
-/** `type` of the package.json that holds for a folder. */
-function typeIn(folder) {
+/** Returns the `type` field of the nearest package.json. */
+function findPackageType(folder) {
   if (!types.has(folder)) {
-    const above = dirname(folder);
+    const parent = dirname(folder);
     try {
       types.set(folder, JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')).type);
     } catch {
-      types.set(folder, above === folder ? undefined : typeIn(above));
+      types.set(folder, parent === folder ? undefined : findPackageType(parent));
     }
   }
   return types.get(folder);

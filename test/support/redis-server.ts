@@ -12,10 +12,10 @@ import { fastDirectory } from './postgres-directory';
 const missing = withoutTools('redis-server');
 export const withoutRedis = installedByGate(missing && `${missing} (apt-get install redis-server)`);
 
-/** Without this, ioredis waits two seconds for the end of a connection that has ended. */
+/** Without this, ioredis waits two seconds for an already closed connection to close. */
 const disconnectTimeout = 50;
 
-/** A real Redis for one test, which can be killed, paused and started again with the same data. */
+/** A real Redis server for one test. It can be killed, paused and restarted with the same data. */
 export class RedisServer {
   readonly url: string;
   #child: ChildProcess | undefined;
@@ -36,13 +36,13 @@ export class RedisServer {
     return server;
   }
 
-  /** The connection with which the test reads and changes data. */
+  /** The connection that the test uses to read and modify data. */
   get client(): Redis {
     this.#own ??= this.open();
     return this.#own;
   }
 
-  /** Opens another connection, which reconnects whenever the server is back, until it is closed. */
+  /** Opens another connection, which keeps reconnecting until it is closed. */
   open(): Redis {
     const client = new Redis(this.url, { retryStrategy: () => 50, disconnectTimeout }).on('error', () => undefined);
     this.#opened.push(client);
@@ -53,7 +53,7 @@ export class RedisServer {
     const place = ['--port', String(this.port), '--bind', '127.0.0.1', '--dir', this.directory, '--save', ''];
     const child = spawn('redis-server', [...place, '--appendfsync', 'always', ...this.options], { stdio: 'ignore' });
     this.#child = child;
-    await eventually('redis-server answers', () => {
+    await eventually('redis-server responds', () => {
       if (child.exitCode !== null) throw new Error(`redis-server did not start (exit code ${child.exitCode})`);
       return this.#answers();
     });
@@ -68,7 +68,7 @@ export class RedisServer {
     await ended;
   }
 
-  /** Pauses the server, so that it accepts connections but answers nothing. */
+  /** Pauses the server: it still accepts connections but does not respond. */
   pause(): void {
     this.#child?.kill('SIGSTOP');
   }

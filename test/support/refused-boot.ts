@@ -16,7 +16,7 @@ const environmentOf = (dataDir: string, variables: Variables): NodeJS.ProcessEnv
   return { PATH, HOME, DATA_DIR: dataDir, PORT: '0', LOG_LEVEL: 'silent', ...variables };
 };
 
-/** Starts the built server where it must refuse to start, and returns how it ended. */
+/** Starts the built server, expecting startup to fail, and returns the exit code and stderr. */
 export async function refusedBoot(
   dataDir: string,
   variables: Variables = {},
@@ -35,7 +35,10 @@ export async function refusedBoot(
   return { code, stderr };
 }
 
-/** The same for many wrong settings, in one process: a refused start leaves nothing behind. */
+/**
+ * Like `startAndFail`, for many invalid settings. One process serves them all, because a failed start leaves no state
+ * behind.
+ */
 export async function refusedSettings(dataDir: string, each: readonly Variables[]): Promise<readonly RefusedBoot[]> {
   const child = fork(join(__dirname, 'refused-settings.cjs'), { execArgv: [...preloaded()], stdio: 'inherit' });
   const ends: RefusedBoot[] = [];

@@ -1,17 +1,17 @@
-// Starts the built server in this process for each set of variables that it is sent, and answers how the start ended. A
-// process for each would load the same files again and again.
+// Starts the built server in this process for each set of variables that it receives, and replies with the exit code
+// and stderr. One process per set would reload the same modules every time.
 const { start } = require('../../dist/apps/server/src/operator/start.js');
 
 process.setMaxListeners(0);
 
 process.on('message', async (variables) => {
-  const end = { code: null, stderr: '' };
+  const result = { code: null, stderr: '' };
   process.env = variables;
-  process.exit = (code) => (end.code ??= code);
+  process.exit = (code) => (result.code ??= code);
   process.stderr.write = (text) => {
-    end.stderr += text;
+    result.stderr += text;
     return true;
   };
   await start();
-  process.send(end);
+  process.send(result);
 });

@@ -3,12 +3,12 @@ import { eventually } from './eventually';
 import { manyJsonTexts } from './json-texts';
 import { checkAnswer } from './openapi-answers';
 
-/** The administrator that a node creates when it starts for the first time. */
+/** The administrator that a node creates on first start. */
 export const adminEmail = 'admin@example.com';
 export const adminPassword = 'the first administrator';
 
 let counter = 0;
-/** A name that no other test of this run uses. */
+/** Returns a name that is unique within the test run. */
 export const unique = (prefix: string): string => `${prefix}-${process.pid}-${++counter}`;
 
 export interface Session {
@@ -41,14 +41,14 @@ export const portSchema = {
   additionalProperties: false,
 };
 
-/** A node at this address, with functions that create what a test needs. */
+/** A client for a running node, with fixture factories. */
 export class RemoteWorld {
   constructor(
     readonly url: string,
     readonly admin: Session,
   ) {}
 
-  /** Sends a request without credentials, and compares the answer with the OpenAPI document. */
+  /** Sends an unauthenticated request and validates the response against the OpenAPI document. */
   http(method: Method, path: string): request.Test {
     return request(this.url)
       [method](path)
@@ -63,7 +63,7 @@ export class RemoteWorld {
     return this.as(this.admin, method, path);
   }
 
-  /** Waits until the node is ready, because it may be unready for a moment while the machine is busy. */
+  /** Waits until the node is ready. It can be briefly unready on a busy machine. */
   async untilReady(): Promise<void> {
     await eventually('the node is ready', async () => (await this.http('get', '/ready')).status === 200);
   }
@@ -103,8 +103,8 @@ export class RemoteWorld {
   }
 
   /**
-   * Creates a config of very many values, written in every way that JSON allows. `shown` is the text that every answer
-   * must contain.
+   * Creates a config with many values that cover every JSON notation. `canonical` is the text that every response must
+   * contain.
    */
   async aConfigAsWritten(
     { id }: Pick<TestProject, 'id'>,
@@ -119,9 +119,9 @@ export class RemoteWorld {
     return { key, shown };
   }
 
-  /** Repeats the request, as clients do: a node that is too busy to check a content has written nothing. */
+  /** Retries on 503, as clients do: a node that is too busy to validate the content has written nothing. */
   #make<T>(path: string, wanted: object): Promise<T> {
-    return eventually(`POST ${path} is taken`, async () => {
+    return eventually(`POST ${path} is accepted`, async () => {
       const { status, body } = await this.asAdmin('post', path).send(wanted);
       if (status === 503) return undefined;
       expect({ status, body }).toMatchObject({ status: 201 });

@@ -17,12 +17,12 @@ import { createUser } from '../../apps/server/src/users/commands/create-user.com
 import { addConfig, addSchema, aConfigMachine, root } from './config-machine';
 import type { MachineWithLog } from './state-machine';
 
-/** With the only schema that there is. */
+/** Payload fields for content that was validated against the only schema, s1. */
 export const checked = { schemaId: 's1', closure: [{ schemaId: 's1', version: 1 }] };
 
 /**
- * A state machine whose project p1 has the configs a and b with the content 1, and can be protected. Besides `admin`,
- * `editor` and `viewer` there are the editors `other` and `third`.
+ * A state machine whose project p1 has the configs a and b, both with the content 1, and can be protected. The users
+ * are `admin`, `editor`, `viewer` and two more editors, `other` and `third`.
  */
 export class RequestMachine {
   readonly machine: MachineWithLog = aConfigMachine(requestsFeature, tokensFeature);
@@ -48,7 +48,7 @@ export class RequestMachine {
     this.machine.run(setProtection, { projectId, ...usual, ...protection }, root);
   }
 
-  /** Another content of a config as it is now, or its creation. */
+  /** Returns a changeset item that updates the config from its current version, or creates it. */
   change(key: string, content: string, projectId = 'p1'): ChangesetItem {
     const expectedVersion = lastVersionOf(this.machine.state, { projectId, key });
     const place = { projectId, key, content, ...checked };
@@ -56,7 +56,7 @@ export class RequestMachine {
     return { operation: 'update', ...place, expectedVersion, ifMatch: null, namesSchema: false };
   }
 
-  /** What a request `requestId` asks for. */
+  /** Builds the payload of a change request. */
   wanted(requestId: string, items: readonly ChangesetItem[], more: Partial<WantedRequest> = {}): WantedRequest {
     const about = { requestId, title: requestId, note: null, publishAt: null, until: null, timeZone: null };
     return { ...about, authors: [], source: null, items, ...more };
@@ -80,12 +80,12 @@ export class RequestMachine {
     return this.machine.attempt(applyChangeset, { ...changeset, request: isDue ? 'due' : 'now' }, { actor, ...when });
   }
 
-  /** The content of a config of p1, or undefined. */
+  /** Returns the content of a config, or undefined if it does not exist. */
   contentOf(key: string, projectId = 'p1'): string | undefined {
     return this.machine.state.of(configs).get(projectId, key)?.content;
   }
 }
 
-/** How it ended: `applied`, or the code and the reason of the refusal. */
+/** Returns `applied`, or the rejection's code and detail. */
 export const toldBy = (outcome: Outcome): string =>
   outcome.status === 'applied' ? 'applied' : `${outcome.code}: ${outcome.detail.detail ?? ''}`;

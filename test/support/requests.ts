@@ -3,7 +3,7 @@ import { Changesets } from './changesets';
 import type { Item } from './changesets';
 import type { Session, TestProject } from './world';
 
-/** Requests for changes that wait, to one node. */
+/** A client for the change request API of one node. */
 export class ChangeRequests extends Changesets {
   protect(project: TestProject, more: object = {}): Test {
     return this.world.asAdmin('put', `/v1/projects/${project.id}/protection`).send({ approvals: 1, ...more });
@@ -17,7 +17,7 @@ export class ChangeRequests extends Changesets {
     return this.world.as(session, 'get', `/v1/requests/${id}`);
   }
 
-  /** Approves, rejects, publishes or updates what the request is now. */
+  /** Approves, rejects, publishes or updates a change request, using its current hash. */
   async decide(
     id: string,
     decision: 'approve' | 'reject' | 'publish' | 'update',
@@ -29,7 +29,7 @@ export class ChangeRequests extends Changesets {
   }
 }
 
-/** Fails unless the answer is a request. */
+/** Asserts that the response contains a change request. */
 export const succeeded = (answer: Response): Response => {
   expect(answer.body).toMatchObject({ id: expect.any(String) });
   return answer;

@@ -6,7 +6,7 @@ const stamp = {
   modIndex: 0,
 };
 
-/** Rows of the real tables with every column filled, for tests that need no rules. */
+/** Fully populated rows of the real tables, for tests that bypass the business rules. */
 export const aUserRow = (id: string, more: object = {}) => ({
   id,
   email: `${id}@example.com`,

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 
 const root = join(__dirname, '..', '..');
 
-/** Finds files by the end of their name. Returns their paths in the checkout. */
+/** Finds files by suffix. Returns their paths relative to the repository root. */
 export function filesIn(folders: readonly string[], ending: string): readonly string[] {
   return folders.flatMap((folder) =>
     (readdirSync(join(root, folder), { recursive: true }) as string[])
@@ -13,12 +13,12 @@ export function filesIn(folders: readonly string[], ending: string): readonly st
 }
 
 /**
- * Runs the tests of these files in one module registry. Loading the packages again for each file would take longer than
- * most of their tests.
+ * Runs the tests of these files in one module registry. Reloading the packages for each file would take longer than
+ * most of the tests.
  */
 export function runTogether(specs: readonly string[]): void {
   describe.each(specs)('%s', (spec) => {
-    // Resets what the next file must not find changed.
+    // Reset global state for the next file.
     afterAll(() => {
       jest.useRealTimers();
       jest.restoreAllMocks();

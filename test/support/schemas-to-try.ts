@@ -9,7 +9,7 @@ import { everyKeyword } from './every-keyword';
 
 const store = join(__dirname, '..', 'schemastore');
 
-/** The schemas of schemastore.org. */
+/** The schemas from schemastore.org. */
 export const storedSchemas = (): readonly TriedSchema[] =>
   readdirSync(store, { withFileTypes: true })
     .filter((entry) => entry.isDirectory())
@@ -24,10 +24,10 @@ const textsIn = (folder: string): TriedSchema['documents'] =>
     ? readdirSync(folder).map((name) => ({ name, text: readFileSync(join(folder, name), 'utf8') }))
     : [];
 
-/** The same, and for each draft one schema with all of its keywords. */
+/** The schemastore.org schemas, plus one schema per draft that uses every keyword. */
 export const triedSchemas = (): readonly TriedSchema[] => [...storedSchemas(), ...drafts.map(everyKeyword)];
 
-/** Validates contents as the node does. */
+/** Validates config contents the same way as the node. */
 export class Judge {
   readonly #validator = new SchemaValidator();
   readonly #bundles = new Map<string, Parameters<SchemaValidator['validateMany']>[0]>();

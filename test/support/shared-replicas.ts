@@ -7,7 +7,7 @@ import type { TestDatabase } from './postgres';
 import { queryOnce, temporaryDirectory } from './postgres-directory';
 import { adminEmail, adminPassword } from './remote-world';
 
-/** Real replicas on one database, and a client for each. */
+/** Real replicas that share one database, with a client for each. */
 export class SharedReplicas {
   readonly nodes: NodeProcess[] = [];
   readonly clients: ApiClient[] = [];
@@ -15,7 +15,7 @@ export class SharedReplicas {
 
   private constructor(private readonly database: TestDatabase) {}
 
-  /** Starts all replicas at the same time, on an empty database. */
+  /** Starts all replicas concurrently on an empty database. */
   static async start(count: number, variables: Readonly<Record<string, string>> = {}): Promise<SharedReplicas> {
     const replicas = new SharedReplicas(await createTestDatabase());
     const startsAt = variables['CLOCK_STARTS_AT'];
@@ -26,7 +26,7 @@ export class SharedReplicas {
     return replicas;
   }
 
-  /** How many connections the database has, besides the one that asks. */
+  /** Counts the connections to the database, excluding the one that runs this query. */
   async countConnections(): Promise<number> {
     const [row] = await queryOnce(
       this.database.url,

@@ -1,9 +1,9 @@
-// Sends SIGUSR1 before the program's first statement and again at its exit, and then reports the state of Node's debugger.
+// Sends SIGUSR1 before the program's first statement and again on exit, then reports whether Node's debugger is open.
 const { writeSync } = require('node:fs');
 const inspector = require('node:inspector');
 
 function signalAndWait(tries) {
-  // A free port, so that tests can run side by side.
+  // Use a free port, so that tests can run in parallel.
   process.debugPort = 0;
   process.kill(process.pid, 'SIGUSR1');
   for (let n = 0; n < tries && inspector.url() === undefined; n += 1)
@@ -11,7 +11,7 @@ function signalAndWait(tries) {
 }
 
 signalAndWait(20_000);
-// Node acts on the signal a second time in the event loop, so that has to run.
+// Node handles the signal a second time in the event loop, so the loop has to run.
 setImmediate(() => undefined);
 process.on('exit', () => {
   signalAndWait(10);

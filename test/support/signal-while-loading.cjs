@@ -1,4 +1,4 @@
-// Sends the process SIGNAL_WHILE_LOADING when its entry loads node:http, and waits until the signal has done what it does.
+// Sends the signal named by SIGNAL_WHILE_LOADING when the entry point loads node:http, and waits for it to take effect.
 const Module = require('node:module');
 
 const { _load: load } = Module;

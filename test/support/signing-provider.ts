@@ -14,14 +14,14 @@ export interface ProviderAnswer {
 const aKey = () => generateKeyPairSync('rsa', { modulusLength: 2048 });
 const encode = (part: object): string => Buffer.from(JSON.stringify(part)).toString('base64url');
 
-/** An OpenID provider that says whatever a test wants, also what no right one would. */
+/** A mock OpenID provider that returns whatever a test specifies, including invalid responses. */
 export class SigningProvider {
   readonly #own = aKey();
   readonly #foreign = aKey();
-  /** What it answers at the end of a login or a renewal. */
+  /** The token endpoint's response to a login or a refresh. */
   tokens: (form: URLSearchParams) => ProviderAnswer = () => ({ status: 500, body: {} });
   userinfo: object = {};
-  /** What it says of itself besides the truth. */
+  /** Overrides for the discovery document. */
   metadata: object = {};
   /** Requests for this path get a 503. */
   unavailablePath: string | undefined;
@@ -46,7 +46,7 @@ export class SigningProvider {
     await once(this.server, 'close');
   }
 
-  /** `isForged`: by a key that is not this provider's. */
+  /** With `isForged`, signs the token with a key that does not belong to this provider. */
   idToken(claims: object, { isForged = false } = {}): string {
     return signed(claims, (isForged ? this.#foreign : this.#own).privateKey);
   }

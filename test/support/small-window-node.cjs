@@ -1,6 +1,6 @@
 /**
- * The built server with an exactly-once window of so few log indexes that a test can go past it, in a process that can
- * be killed: `SMALL_WINDOW` is its length.
+ * Runs the built server in a killable process, with an exactly-once window small enough for a test to exceed.
+ * `SMALL_WINDOW` is the window's length in log entries.
  */
 const { join } = require('node:path');
 const server = join(process.cwd(), 'dist', 'apps', 'server', 'src');

@@ -23,7 +23,7 @@ export interface SsoUser {
   readonly apiToken: Credential;
 }
 
-/** The result of `accessOf` for a user whose credentials all work, and for one with none that works. */
+/** The results of `accessOf` when all of a user's credentials work, and when none do. */
 export const fullAccess = { console: 200, cli: 200, apiToken: 200 };
 export const noAccess = { console: 401, cli: 401, apiToken: 401 };
 
@@ -57,7 +57,7 @@ export class SsoWorld<Provider extends TestProvider> {
     return this.signIn(this.company.aPerson(account));
   }
 
-  /** Signs in to the console, logs in `cg` through it, and creates an API token. */
+  /** Signs in to the console, uses that session to log in `cg`, and creates an API token. */
   async signIn({ login, email }: Pick<SsoUser, 'login' | 'email'>): Promise<SsoUser> {
     const { world } = this;
     const session = await this.company.loginOf(login);
@@ -72,7 +72,7 @@ export class SsoWorld<Provider extends TestProvider> {
     return { login, email, id, console: session, cli: cli.body, apiToken: { accessToken: token.body.token } };
   }
 
-  /** The HTTP status that each of the user's credentials gets. */
+  /** Returns the HTTP status that each of the user's credentials gets. */
   async accessOf(user: SsoUser): Promise<typeof fullAccess> {
     const status = async (credential: Credential): Promise<number> =>
       (await this.world.as(credential, 'get', '/v1/auth/me')).status;
@@ -83,7 +83,7 @@ export class SsoWorld<Provider extends TestProvider> {
     return (await this.world.as(apiToken, 'get', '/v1/auth/me').expect(200)).body.isAdmin;
   }
 
-  /** Advances the clock in steps, and lets the leader finish the checks that are due after each. */
+  /** Advances the clock in steps, letting the leader finish the due checks after each step. */
   async pass(minutes: number, stepMinutes = 1): Promise<void> {
     const { clock } = this.world.app.get(ConsensusNode);
     const renewals = this.world.app.get(AccountRenewals);

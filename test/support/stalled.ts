@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 
 /**
- * The time since the machine started in which a process had to wait for a processor. Subtract it from a duration,
- * because other work caused that part. Always 0 on systems that do not report it.
+ * Returns the total time since boot during which some process was waiting for a CPU. Subtract it from a measured
+ * duration to discount unrelated load. Always 0 on systems that do not report CPU pressure.
  */
 export function stalledMs(): number {
   try {

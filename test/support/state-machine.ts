@@ -10,18 +10,18 @@ import { StateMachine } from '../../apps/server/src/consensus/state-machine';
 import type { CommittedEntry } from '../../libs/raft-node/src';
 
 interface RunOptions {
-  /** The user id; null (the default) is the node itself. */
+  /** The user ID. The default, null, is the system. */
   readonly actor?: string | null;
-  /** The token for programs that the actor's program has. */
+  /** The API token that the actor authenticated with. */
   readonly token?: string;
-  /** Milliseconds since the epoch; by default one second after the entry before. */
+  /** Milliseconds since the epoch. Defaults to one second after the previous entry. */
   readonly at?: number;
   readonly id?: string;
   readonly fingerprint?: string;
   readonly birthIndex?: number;
 }
 
-/** A state machine and the log that was applied to it, so that another machine can apply the same log. */
+/** A state machine that records its log, so that another machine can replay it. */
 export class MachineWithLog {
   readonly log: CommittedEntry[] = [];
   readonly events = new DomainEvents();
@@ -70,18 +70,18 @@ export class MachineWithLog {
     return applied;
   }
 
-  /** Applies the command, and returns its outcome, whatever it is. */
+  /** Applies the command and returns its outcome, whether applied or rejected. */
   attempt<Payload extends object, Result extends CommandResult>(
     command: CommandDefinition<Payload, Result>,
     payload: Payload,
     options?: RunOptions,
   ): Outcome {
     const { outcome } = this.append(command as unknown as CommandDefinition<Payload>, payload, options);
-    if (!outcome) throw new Error('a command without an outcome');
+    if (!outcome) throw new Error('the command produced no outcome');
     return outcome;
   }
 
-  /** Applies the command, and returns its result. Throws if it is rejected. */
+  /** Applies the command and returns its result. Throws if it is rejected. */
   run<Payload extends object, Result extends CommandResult>(
     command: CommandDefinition<Payload, Result>,
     payload: Payload,
@@ -92,7 +92,7 @@ export class MachineWithLog {
     return outcome.result as Result;
   }
 
-  /** Applies the command, and returns the code of its rejection. Throws if it is not rejected. */
+  /** Applies the command and returns its rejection code. Throws if it is not rejected. */
   refused<Payload extends object, Result extends CommandResult>(
     command: CommandDefinition<Payload, Result>,
     payload: Payload,

@@ -26,7 +26,7 @@ import { referenceOfSchema, referenceToSchema } from '../../apps/server/src/sche
 import { tokenOfProject, tokenOfUser } from '../../apps/server/src/tokens/tokens.table';
 import { createRegistry } from './every-feature';
 
-/** Rows to put, rows to delete and history to append, in this order. */
+/** Rows to put, rows to delete and history rows to append, applied in that order. */
 export interface RowChanges {
   readonly put?: readonly (readonly [table: string, row: object])[];
   readonly remove?: readonly (readonly [table: string, ...key: string[]])[];
@@ -44,7 +44,7 @@ const tableNamed = (name: string): TableDefinition<VersionedRow, string> => {
   return table;
 };
 
-/** Changes any rows of the real tables, so that what writes rows can be tested without the rules of the features. */
+/** Writes arbitrary rows to the real tables, so that persistence can be tested without the business rules. */
 const changeRows = defineCommand<RowChanges, null>({
   type: 'rows.change',
   version: 1,
@@ -104,20 +104,20 @@ export function changeEntry(index: number, payload: RowChanges, id = `command-${
 export const inOrder = (rows: readonly object[]): readonly string[] =>
   rows.map((row) => JSON.stringify(sorted(row))).sort();
 
-/** A later column that is empty is no member of a row, and null in the database. */
+/** An optional column that was added later is absent from the row in memory but null in the database. */
 const sorted = (row: object): [string, unknown][] =>
   Object.entries(row)
     .filter(([, value]) => value !== null)
     .sort(([a], [b]) => (a < b ? -1 : 1));
 
-/** The current rows of every table, comparable with `databaseRows`. */
+/** Returns the current rows of every table, for comparison with `databaseRows`. */
 export function stateRows(machine: StateMachine): Readonly<Record<string, readonly string[]>> {
   return Object.fromEntries(
     [...machine.state.tables].map((table) => [table.definition.name, inOrder([...table.rows()])]),
   );
 }
 
-/** The rows of the tables of this kind in the database, as the state would hold them. */
+/** Reads all tables of this kind from the database, in the shape that the state uses. */
 export async function databaseRows(
   dataSource: DataSource,
   kind: 'current' | 'history' = 'current',

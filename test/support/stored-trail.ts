@@ -12,10 +12,10 @@ import { createTestDatabase } from './postgres';
 
 const limits = { poolMax: 4, connectTimeoutMs: 10_000, statementTimeoutMs: 60_000 };
 const startMs = Date.UTC(2026, 0, 1);
-/** The index of the newest record; the first is 2. */
+/** The log index of the newest record. The oldest has index 2. */
 export const newestRecord = 2_500;
 
-/** A node on which everything is flushed, and whose state is that of the database. */
+/** A node that has flushed everything, so its state matches the database. */
 class ConsensusStub {
   auditHead: AuditHead = firstAuditHead;
   appliedIndex = 0;
@@ -38,7 +38,7 @@ export const recordAt = (index: number): UnchainedAuditRecord => ({
   versionAfter: index + 1,
 });
 
-/** An audit trail in a real PostgreSQL, without a node. */
+/** An audit log in a real PostgreSQL database, without a node. */
 export interface StoredTrail {
   readonly dataSource: DataSource;
   readonly stub: ConsensusStub;

@@ -19,7 +19,7 @@ if (options.includes('slow'))
       setInterval(() => existsSync('finish') && process.exit(0), 20);
     });
 
-// An abstract socket, like a port, is free as soon as its process has exited.
+// Like a port, an abstract socket is released as soon as its process exits.
 createServer().listen(`\0${process.cwd()}/${role}`, () => {
   if (role === 'server' && options.includes('fork'))
     spawn(process.execPath, [__filename, 'worker', ...options], { stdio: 'inherit' });

@@ -18,11 +18,14 @@ export function withoutPidNamespaces(): Lacking {
   return spawnSync(name, [...args, 'true']).status === 0 ? undefined : 'unshare cannot create a PID namespace here';
 }
 
-/** A running `cg`, with the output of it and its service so far. */
+/** A running `cg` process, with the output that it and its service have produced so far. */
 export class Supervisor {
   out = '';
   err = '';
-  /** The exit code, or the signal that killed it. Does not wait for the output, which leftover processes would keep open. */
+  /**
+   * Resolves with the exit code or the terminating signal. Does not wait for the output streams, which leftover
+   * processes could keep open.
+   */
   readonly exited: Promise<number | NodeJS.Signals>;
 
   constructor(readonly child: ChildProcess) {
@@ -38,11 +41,11 @@ export class Supervisor {
     return new Supervisor(spawn(name, rest, { ...options, detached: true }));
   }
 
-  /** Waits for a text on stdout or stderr. */
+  /** Waits for the text to appear on stdout or stderr. */
   async prints(text: string): Promise<void> {
     await eventually(`it prints ${text}`, (seen) => {
       const output = seen(this.out + this.err);
-      if (output.includes('EADDRINUSE')) throw new Error(`The service runs twice:\n${output}`);
+      if (output.includes('EADDRINUSE')) throw new Error(`Two instances of the service are running:\n${output}`);
       return output.includes(text);
     });
   }
@@ -53,7 +56,9 @@ export class Supervisor {
   }
 }
 
-/** The live processes that a test has started, found by their working directory and not by the means that cg uses. */
+/**
+ * Returns the live processes that a test started. Finds them by working directory, independently of how cg tracks them.
+ */
 export function processesIn({ folder }: CommandLine): readonly { readonly pid: number; readonly command: string }[] {
   const directory = realpathSync(folder);
   return readdirSync('/proc').flatMap((pid) => {
@@ -71,11 +76,11 @@ export function killProcessesIn(shell: CommandLine): void {
     try {
       process.kill(pid, 'SIGKILL');
     } catch {
-      // It has exited since the scan.
+      // The process has exited since the scan.
     }
 }
 
-/** The children of a process, including zombies. */
+/** Returns the children of a process, including zombies. */
 export const childrenOf = (parent: number | undefined): readonly number[] =>
   readdirSync('/proc').flatMap((pid) => {
     try {

@@ -23,7 +23,7 @@ export async function taken(world: World, as: Session = world.admin): Promise<Ta
   return { bytes: answer.body as Buffer, index: Number(index), stateHash: stateHash ?? '' };
 }
 
-/** Returns the backup with another text in it, and with a correct checksum. */
+/** Replaces text in the backup and recomputes its checksum. */
 export function altered({ bytes }: Taken, from: string, to: string): Buffer {
   const lines = gunzipSync(bytes).toString('utf8').replaceAll(from, to).trimEnd().split('\n');
   const footer = JSON.parse(lines.pop() ?? '') as object;

@@ -4,8 +4,8 @@ import type { Server, Socket } from 'node:net';
 import { freePort } from './free-port';
 
 /**
- * A proxy between a node and the socket of its database. While it is closed the database is away, and while it is
- * paused the database does not answer.
+ * A proxy between a node and its database socket. Close it to simulate an outage, or pause it to simulate an
+ * unresponsive database.
  */
 export class TcpProxy {
   readonly #sockets = new Set<Socket>();
@@ -34,7 +34,7 @@ export class TcpProxy {
   }
 
   async open(): Promise<void> {
-    // The system does not choose this port. Otherwise an outgoing connection could get it while the proxy is closed.
+    // Avoid an ephemeral port: an outgoing connection could take it while the proxy is closed.
     this.#port ||= await freePort();
     this.#server.listen(this.#port, '127.0.0.1');
     await once(this.#server, 'listening');
@@ -57,7 +57,7 @@ export class TcpProxy {
   }
 
   #join(near: Socket): void {
-    // This connection came while the proxy was closing, which would wait for its end.
+    // Drop a connection that arrives during `close`, which would otherwise wait for it.
     if (!this.#server.listening) return void near.destroy();
     const far = connect(this.socketPath);
     for (const [socket, other] of [

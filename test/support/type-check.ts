@@ -9,8 +9,8 @@ const typeRoots = join(process.cwd(), 'node_modules', '@types');
 const options = ['--strict', '--noEmit', '--target', 'es2023', '--module', 'nodenext', '--skipLibCheck'];
 
 /**
- * Returns the errors of the compiler in these programs, by file and line. One run checks all files, because starting it
- * takes longest.
+ * Type-checks these files and returns the errors by file and line. One run checks all files, because compiler startup
+ * dominates the time.
  */
 export async function typeErrors(files: Readonly<Record<string, string>>): Promise<ReadonlyMap<string, string>> {
   const directory = mkdtempSync(join(tmpdir(), 'type-check-'));
@@ -33,11 +33,14 @@ export async function typeErrors(files: Readonly<Record<string, string>>): Promi
   }
 }
 
-/** Escapes line breaks that JSON allows in texts, but TypeScript takes for ends of lines. */
+/** Escapes the line separators that JSON allows in strings but TypeScript treats as line breaks. */
 const escaped = (text: string): string =>
   text.replaceAll(/[\u2028\u2029]/g, (sign) => `\\u${sign.charCodeAt(0).toString(16)}`);
 
-/** Writes a JSON value as an expression. A member called `__proto__` would become the prototype of the object. */
+/**
+ * Formats a JSON value as an expression. Keys are computed, because a literal `__proto__` key would set the object's
+ * prototype.
+ */
 export function expressionOf(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(expressionOf).join(', ')}]`;
   if (typeof value !== 'object' || value === null) return escaped(JSON.stringify(value));

@@ -6,7 +6,7 @@ import type { TestProject, TestSchema, World } from './world';
 
 type Written = Readonly<{ version: number; modIndex: number }>;
 
-/** A project whose configs change, and streams that watch it. */
+/** A project for watch tests: changes its configs and opens streams on it. */
 export class Watching {
   readonly #streams: EventStream[] = [];
 
@@ -50,7 +50,7 @@ export class Watching {
     await this.world.asAdmin('delete', this.path(`configs/${key}`)).expect(204);
   }
 
-  /** Replaces the API key, and resolves with the new one. */
+  /** Regenerates the API key and resolves with the new one. */
   async regenerateKey(body: object = {}): Promise<string> {
     const asked = this.world.asAdmin('post', this.path('api-key/regenerate')).send(body);
     return (await asked.expect(200)).body.apiKey as string;

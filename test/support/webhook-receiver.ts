@@ -30,7 +30,7 @@ export const answering =
   (status: number): Answer =>
   (response) =>
     void response.writeHead(status).end();
-/** A receiver of webhooks: a server on loopback that stores all messages. */
+/** A webhook receiver on loopback that records every delivery. */
 export class WebhookReceiver {
   readonly received: Received[] = [];
 
@@ -67,9 +67,9 @@ export class WebhookReceiver {
     return `http://127.0.0.1:${(this.server.address() as AddressInfo).port}/hook`;
   }
 
-  /** Waits for a message for which `isIt` returns true. */
+  /** Waits for a delivery that matches the predicate. */
   until(what: string, isIt: (received: Received) => boolean, patienceMs?: number): Promise<Received> {
-    return eventually(`the receiver was told of ${what}`, () => this.received.find(isIt), patienceMs);
+    return eventually(`the receiver gets ${what}`, () => this.received.find(isIt), patienceMs);
   }
 
   async stop(): Promise<void> {
@@ -78,7 +78,10 @@ export class WebhookReceiver {
   }
 }
 
-/** Verifies the message as a receiver does, with the library of Standard Webhooks. Throws if the signature is wrong. */
+/**
+ * Verifies the delivery with the Standard Webhooks library, as a real receiver would. Throws if the signature is
+ * invalid.
+ */
 export function verified(secret: string, { body, headers }: Received): ReceivedEvent {
   return new Webhook(secret).verify(body, headers as Record<string, string>) as ReceivedEvent;
 }

@@ -21,13 +21,13 @@ export { adminEmail, adminPassword, portSchema, unique } from './remote-world';
 export const accessTokenMs = 2 * 60 * 60_000;
 
 export interface WorldOptions {
-  /** Replaces the disk under the log, or the limits of its queue. */
+  /** Overrides the log's disk or its queue limits. */
   readonly log?: AppOptions['log'];
-  /** Returns another address for the database of the node, such as that of a proxy which the test can close. */
+  /** Maps the database URL to the one that the node connects to, such as a proxy that the test can close. */
   readonly reachDatabase?: (databaseUrl: string) => Promise<string>;
 }
 
-/** The whole application on a real PostgreSQL and a real log, with functions that create what a test needs. */
+/** The whole application on a real PostgreSQL database and a real log, with fixture factories. */
 export class World extends RemoteWorld {
   private constructor(
     readonly app: NestExpressApplication,
@@ -53,7 +53,7 @@ export class World extends RemoteWorld {
       ADMIN_PASSWORD: adminPassword,
       LOG_LEVEL: process.env['TEST_LOG_LEVEL'] ?? 'silent',
       ACCESS_TOKEN_TTL: `${accessTokenMs / 1000}s`,
-      // A busy machine may need longer than the usual ten seconds for a request.
+      // On a busy machine, a request can exceed the default of ten seconds.
       REQUEST_TIMEOUT: '1m',
       SECRETS_KEYS: secretsKeys,
       ...variables,
@@ -66,7 +66,7 @@ export class World extends RemoteWorld {
       rmSync(directory, { recursive: true, force: true });
     };
     try {
-      // As `startNode` sets it. After Node's five seconds, a request could meet the end of its connection.
+      // Match `startNode`. With Node's default of five seconds, a request could race with its connection being closed.
       (app.getHttpServer() as Server).keepAliveTimeout = environment.keepAliveMs;
       await app.listen(0, '127.0.0.1');
       await app.get(ConsensusNode).started;

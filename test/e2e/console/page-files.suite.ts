@@ -2,14 +2,14 @@ import { consoleWeight, mostWeight } from '../../support/console-files';
 import { sharedWorld } from '../../support/one-node';
 import type { World } from '../../support/world';
 
-describe('what a node serves at /console', () => {
+describe('serving /console', () => {
   let world: World;
 
   beforeAll(async () => {
     world = await sharedWorld();
   });
 
-  it('keeps its page fresh and its files for ever, and says when one is gone', async () => {
+  it('revalidates the page, caches assets forever, and returns 404 for a missing one', async () => {
     const page = await fetch(`${world.url}/console/projects/any/where`);
     expect(page.headers.get('content-security-policy')).toMatch(/^default-src 'none'; script-src 'self';/);
     expect(page.headers.get('cache-control')).toBe('no-cache');
@@ -23,21 +23,21 @@ describe('what a node serves at /console', () => {
     expect([await start('text/html'), await start('*/*')]).toEqual(['./console', './docs']);
   });
 
-  it('weighs no more than it may', () => {
+  it('stays within the bundle size budget', () => {
     const { firstScreen, everything } = consoleWeight();
     expect(firstScreen).toBeLessThanOrEqual(mostWeight.firstScreen);
     expect(everything).toBeLessThanOrEqual(mostWeight.everything);
     expect(everything).toBeGreaterThan(firstScreen);
   });
 
-  it('logs in pages of its own alone, over a connection that the browser trusts', async () => {
+  it('accepts sessions only from its own origin, over a secure connection', async () => {
     const ask = (headers: Record<string, string>) => fetch(`${world.url}/console/session`, { headers });
     expect(await (await ask({ 'Sec-Fetch-Site': 'same-origin' })).json()).toEqual({ user: null });
     expect(await (await ask({ 'Sec-Fetch-Site': 'cross-site' })).json()).toMatchObject({ code: 'forbidden' });
     expect(await (await ask({})).json()).toMatchObject({ status: 403, code: 'https-required' });
   });
 
-  it('gives the login of a browser to a cookie alone, renews it for all tabs, and /v1 reads no cookie', async () => {
+  it('puts the session only in a cookie, renews it for all tabs, and ignores it under /v1', async () => {
     const own = { 'Sec-Fetch-Site': 'same-origin', 'Content-Type': 'application/json' };
     const { email, password } = world.admin;
     const ask = (method: string, headers: Record<string, string>, body?: string) =>

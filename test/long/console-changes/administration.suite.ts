@@ -5,7 +5,7 @@ import { answering, WebhookReceiver } from '../../support/webhook-receiver';
 import type { TestProject, World } from '../../support/world';
 import { unique } from '../../support/world';
 
-describeConsole('what is made and ended in the console', () => {
+describeConsole('administration in the console', () => {
   let world: World;
   let user: ConsoleUser;
   let page: Page;
@@ -18,7 +18,7 @@ describeConsole('what is made and ended in the console', () => {
   afterEach(() => expect(user.complaints).toEqual([]));
 
   const button = (name: string): Locator => page.getByRole('button', { name, exact: true });
-  /** What asks first whether one means it. */
+  /** Clicks a button and confirms its dialog. */
   const confirm = async (name: string, answer = name): Promise<void> => {
     await button(name).click();
     await page.getByRole('dialog').getByRole('button', { name: answer, exact: true }).click();
@@ -29,23 +29,23 @@ describeConsole('what is made and ended in the console', () => {
     return text.trim();
   };
 
-  it('an API key is replaced, and the old one ends when somebody says', async () => {
+  it('rotates the API key with the selected grace period', async () => {
     const statusOf = async (key: string) => (await world.http('get', '/v1/read').set('X-API-Key', key)).status;
     const replace = async (when: RegExp): Promise<readonly number[]> => {
-      await button('Replace the key').click();
+      await button('Rotate key').click();
       await page.getByRole('radio', { name: when }).check();
-      await button('Replace').click();
+      await button('Rotate').click();
       return [await statusOf(await shownOnce('API key')), await statusOf(project.apiKey)];
     };
-    const former = page.getByText('The key before it works until');
+    const former = page.getByText('The previous key works until');
     await user.open(`/projects/${project.id}/api-key`);
     expect(await replace(/^In an hour/)).toEqual([200, 200]);
     await former.waitFor();
-    expect(await replace(/^At once/)).toEqual([200, 401]);
+    expect(await replace(/^Immediately/)).toEqual([200, 401]);
     await former.waitFor({ state: 'detached' });
   });
 
-  it('a token lets a program in until it is revoked', async () => {
+  it('creates an API token that works until it is revoked', async () => {
     const name = unique('deploy');
     await user.open('/account');
     await button('Create token').click();
@@ -56,100 +56,100 @@ describeConsole('what is made and ended in the console', () => {
     const status = async () => (await world.as({ accessToken }, 'get', '/v1/projects')).status;
     expect(await status()).toBe(200);
     await confirm(`Revoke ${name}`, 'Revoke');
-    await page.getByText('The token is no longer valid').waitFor();
+    await page.getByText('Token revoked').waitFor();
     expect(await status()).toBe(401);
   });
 
-  it('somebody without an account is no member yet, and the page leads to where one gets it', async () => {
+  it('links to Users when a new member has no account', async () => {
     await user.open(`/projects/${project.id}/members`);
     await page.getByLabel('Add a member').fill(`${unique('nobody')}@example.com`);
     await button('Add').click();
-    await page.getByText('No user has this e-mail').waitFor();
-    // The browser notes the refusal.
+    await page.getByText('No user has this email address').waitFor();
+    // The browser logs the 404.
     expect(user.complaints.splice(0)).toEqual([expect.stringContaining('404')]);
     await page.getByRole('main').getByRole('link', { name: 'Users' }).click();
     await button('Create user').waitFor();
   });
 
-  it('somebody gets an account, then another password and more rights, and loses it', async () => {
+  it('creates, edits and deletes a user', async () => {
     const [email, password] = [`${unique('new')}@example.com`, 'a long password'];
     const logIn = (given = password) => world.http('post', '/v1/auth/login').send({ email, password: given });
     await user.open(`/users?q=${email}`);
     await button('Create user').click();
     const dialog = page.getByRole('dialog');
-    await dialog.getByRole('textbox', { name: 'E-mail' }).fill(email);
-    await dialog.getByLabel('First password', { exact: true }).fill(password);
+    await dialog.getByRole('textbox', { name: 'Email' }).fill(email);
+    await dialog.getByLabel('Initial password', { exact: true }).fill(password);
     await dialog.getByRole('button', { name: 'Create user' }).click();
     await page.getByText(`${email} can sign in now`).waitFor();
     expect((await logIn()).status).toBe(200);
-    await button(`Change ${email}`).click();
+    await button(`Edit ${email}`).click();
     expect(await user.hindrancesEverywhere()).toEqual([]);
     await dialog.getByLabel('New password', { exact: true }).fill('another long password');
     await dialog.getByLabel('System administrator').check();
-    await dialog.getByRole('button', { name: 'Change', exact: true }).click();
-    await page.getByText(`${email} was changed`).waitFor();
+    await dialog.getByRole('button', { name: 'Save', exact: true }).click();
+    await page.getByText(`Updated ${email}`).waitFor();
     await page.getByRole('row', { name: email }).getByText('system administrator').waitFor();
     expect([(await logIn()).status, (await logIn('another long password')).status]).toEqual([401, 200]);
     await confirm(`Delete ${email}`, 'Delete');
-    await page.getByText('The user was deleted').waitFor();
+    await page.getByText('User deleted').waitFor();
     expect((await logIn('another long password')).status).toBe(401);
   });
 
-  it('a config is deleted', async () => {
+  it('deletes a config', async () => {
     const { key } = await world.aConfig(project, await world.aSchema());
     await user.open(`/projects/${project.id}/configs/${key}`);
     await confirm('Delete');
-    await page.getByText(`${key} was deleted`).waitFor();
+    await page.getByText(`Deleted ${key}`).waitFor();
     await world.asAdmin('get', `/v1/projects/${project.id}/configs/${key}`).expect(404);
   });
 
-  it('a webhook says what failed and what is next, is changed, gets another secret, and is deleted', async () => {
+  it("shows a webhook's failed deliveries, then edits it, rotates its secret and deletes it", async () => {
     const receiver = await WebhookReceiver.start(answering(500));
     const hooks = `/v1/projects/${project.id}/webhooks`;
     const { body } = await world.asAdmin('post', hooks).send({ url: receiver.url }).expect(201);
     await user.open(`/projects/${project.id}/webhooks/${body.id}`);
-    await button('Send a test').click();
+    await button('Send test event').click();
     await page.getByText(/^failed .+, next attempt in /).waitFor();
     await page.getByRole('cell', { name: '500', exact: true }).waitFor();
-    await button('Show the request').click();
+    await button('Show request').click();
     await page.getByText(`POST ${receiver.url}`).waitFor();
     await page.getByText('"type": "webhook.test"').waitFor();
     await page.getByText(/^\d+ ms$/).waitFor();
     expect(await user.hindrancesEverywhere()).toEqual([]);
     receiver.answer = answering(204);
-    await button('Send again').click();
+    await button('Redeliver').click();
     await page.getByText('delivered', { exact: true }).waitFor();
 
-    await button('Change').click();
+    await button('Edit').click();
     const dialog = page.getByRole('dialog');
     expect(await user.hindrancesEverywhere()).toEqual([]);
     const changed = {
       ...{ url: `${receiver.url}/moved`, description: 'Tells the team', format: 'slack', includeEnvironments: true },
       events: ['config.changed', 'request.opened'],
     };
-    await dialog.getByLabel('Address').fill(changed.url);
+    await dialog.getByLabel('Payload URL').fill(changed.url);
     await dialog.getByLabel('Description').fill(changed.description);
-    await dialog.getByLabel('The API key is replaced').uncheck();
-    await dialog.getByLabel('A webhook is switched off').uncheck();
-    await dialog.getByLabel('A change waits for approval').check();
-    await dialog.getByLabel('People in Slack').check();
-    await dialog.getByLabel('in an environment of the project').check();
-    await dialog.getByRole('button', { name: 'Change', exact: true }).click();
+    await dialog.getByLabel('The API key is rotated').uncheck();
+    await dialog.getByLabel('A failing webhook is disabled').uncheck();
+    await dialog.getByLabel('A change request is opened').check();
+    await dialog.getByLabel('Chat message').check();
+    await dialog.getByLabel('Include events from').check();
+    await dialog.getByRole('button', { name: 'Save', exact: true }).click();
     const masked = `${new URL(changed.url).origin}/…`;
     await page.getByRole('heading', { level: 1, name: masked }).waitFor();
     await page.getByText(changed.description).waitFor();
     expect((await world.asAdmin('get', `${hooks}/${body.id}`)).body).toMatchObject(changed);
 
-    await confirm('Replace the secret');
+    await confirm('Rotate secret');
     const secret = await shownOnce('secret');
     expect([secret.startsWith('whsec_'), secret === body.secret]).toEqual([true, false]);
     await confirm('Delete');
-    await page.getByText('The webhook was deleted').waitFor();
+    await page.getByText('Webhook deleted').waitFor();
     await world.asAdmin('get', `${hooks}/${body.id}`).expect(404);
-    await button(`Bring back ${masked}`).waitFor();
+    await button(`Restore ${masked}`).waitFor();
     expect(await user.hindrancesEverywhere()).toEqual([]);
-    await button('Undo the deletion').click();
-    await page.getByText(`${masked} is there again`).waitFor();
+    await button('Undo delete').click();
+    await page.getByText(`Restored ${masked}`).waitFor();
     await page.getByRole('main').getByRole('link', { name: masked }).waitFor();
     expect((await world.asAdmin('get', `${hooks}/${body.id}`)).body).toMatchObject(changed);
     await receiver.stop();

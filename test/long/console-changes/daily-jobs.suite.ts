@@ -4,7 +4,7 @@ import { describeConsole, inConsole } from '../../support/console-suite';
 import type { Session, TestProject, TestSchema, World } from '../../support/world';
 import { unique } from '../../support/world';
 
-/** Somebody who finds everything by its visible label. Counts the taps. */
+/** A user who finds everything by its visible label. Counts their taps. */
 class Person {
   taps = 0;
 
@@ -26,9 +26,9 @@ class Person {
     return this.tap(within.getByRole('button', { name, exact: true, disabled: false }));
   }
 
-  /** By the navigation, which a phone has behind a button. */
+  /** Uses the navigation, which is behind a menu button on a phone. */
   async goTo(name: string): Promise<void> {
-    if (this.isOnPhone) await this.press('Open the menu');
+    if (this.isOnPhone) await this.press('Open menu');
     await this.tap(this.page.getByRole('navigation').getByRole('link', { name, exact: true }));
   }
 }
@@ -50,10 +50,10 @@ const rulesOfList = {
   properties: { rules: { type: 'array', title: 'Rules', items: { type: 'object', properties: members } } },
 };
 
-const screens = { 'at a desk': 1400, 'on a phone': 390 } as const;
+const screens = { 'on a desktop': 1400, 'on a phone': 390 } as const;
 
 for (const [where, width] of Object.entries(screens))
-  describeConsole(`what people do all day, ${where}`, () => {
+  describeConsole(`everyday tasks ${where}`, () => {
     let world: World;
     let browser: Browser;
     let schema: TestSchema;
@@ -84,7 +84,7 @@ for (const [where, width] of Object.entries(screens))
       await person.user.close();
     });
 
-    it('sees who broke production, and undoes it with at most four taps', async () => {
+    it('finds who broke production and undoes it in at most four taps', async () => {
       const { page, user } = person;
       await world.aConfig(shop, schema, 'checkout', { timeoutMs: 30_000 });
       for (const place of [staging, production]) await promote(place);
@@ -100,11 +100,11 @@ for (const [where, width] of Object.entries(screens))
       const dialog = page.getByRole('dialog');
       await dialog.getByText('timeoutMs 150 → 30000').waitFor();
       await person.press('Undo', dialog);
-      await page.getByText('checkout: the change was undone.').waitFor();
+      await page.getByText('Undid the change to checkout.').waitFor();
       expect(await contentOf(production, 'checkout')).toEqual({ timeoutMs: 30_000 });
       expect(person.taps).toBe(width < 400 ? 4 : 3);
 
-      const when = page.getByRole('combobox', { name: 'When' });
+      const when = page.getByRole('combobox', { name: 'Time range' });
       expect(await when.isVisible()).toBe(width > 400);
       const [asked] = await Promise.all([
         page.waitForRequest((request) => request.url().includes('since=')),
@@ -115,31 +115,31 @@ for (const [where, width] of Object.entries(screens))
       await line.getByText('undone').waitFor();
     });
 
-    it('makes rules for a config and publishes it without seeing JSON, as an administrator of the project', async () => {
+    it('lets a project admin generate a schema and publish a config without seeing JSON', async () => {
       const { page, user } = person;
       const key = unique('checkout');
       const add = async (name: string): Promise<void> => {
-        await person.press('Add another value');
-        await page.getByLabel('Name of the new value').fill(name);
+        await person.press('Add field');
+        await page.getByLabel('Field name').fill(name);
         await person.press('Add');
       };
       await user.signIn(await world.aMember(shop, 'admin'), `/projects/${shop.id}/configs`);
       await person.tap(page.getByRole('main').getByRole('link', { name: 'Create config' }).first());
       await field(page, 'Key').fill(key);
-      await person.press('Go on without rules');
+      await person.press('Continue without a schema');
       await add('host');
       await page.keyboard.type('shop.example.com');
       await add('retries');
       await page.keyboard.type('3');
-      await person.press('Make rules from these values');
-      await person.press('Set limits of retries');
-      await page.getByLabel('Largest').fill('5');
+      await person.press('Generate schema from values');
+      await person.press('Add constraints for retries');
+      await page.getByLabel('Maximum').fill('5');
       await person.tap(page.getByRole('checkbox', { name: 'host is required' }));
-      const form = page.getByRole('region', { name: 'The form that it makes' });
-      await form.getByText('a whole number, 5 or less').waitFor();
+      const form = page.getByRole('region', { name: 'Form preview' });
+      await form.getByText('an integer, 5 or less').waitFor();
       expect(await user.hindrancesEverywhere()).toEqual([]);
-      await person.press('Store the rules');
-      await page.getByText('a whole number, 5 or less').waitFor();
+      await person.press('Save schema');
+      await page.getByText('an integer, 5 or less').waitFor();
       expect(await page.locator('.cm-editor').count()).toBe(0);
       await person.press('Create config');
       await page.getByRole('heading', { level: 1, name: key }).waitFor();
@@ -156,7 +156,7 @@ for (const [where, width] of Object.entries(screens))
       expect(person.taps).toBe(11);
     });
 
-    it('changes one of 30 rules', async () => {
+    it('edits one of 30 list entries', async () => {
       const { page, user } = person;
       const { key } = await world.aConfig(shop, await world.aSchema(rulesOfList), unique('routing'), { rules: thirty });
       await user.signIn(editor, `/projects/${shop.id}/configs`);
@@ -174,7 +174,7 @@ for (const [where, width] of Object.entries(screens))
       expect(person.taps).toBe(4);
     });
 
-    it('compares staging with production, and promotes three configs', async () => {
+    it('compares staging with production and promotes three configs', async () => {
       const { page, user } = person;
       const keys = ['cart', 'mail', 'search', 'stock'];
       for (const key of keys) await world.aConfig(shop, schema, key, { pool: 1, host: 'db' });
@@ -188,7 +188,7 @@ for (const [where, width] of Object.entries(screens))
       await send('put', `/v1/projects/${staging.id}/configs/cart`, own, 200);
       await user.signIn(editor, `/projects/${shop.id}/configs`);
       await person.goTo('Compare');
-      await page.getByText('stays in staging').waitFor();
+      await page.getByText('overridden in staging').waitFor();
       for (const key of keys.slice(0, 3)) await person.tap(page.getByRole('checkbox', { name: key, exact: true }));
       await person.press('Promote 3 to production');
       await person.press('Promote to production', page.getByRole('dialog'));
@@ -199,10 +199,10 @@ for (const [where, width] of Object.entries(screens))
 
       const itself = `left=${production.id}&right=${production.id}`;
       await user.open(`/projects/${shop.id}/compare?${itself}&at=2999-01-01T00:00:00.000Z`);
-      await page.getByText('This moment is in the future').waitFor();
+      await page.getByText('This time is in the future').waitFor();
     });
 
-    it('replaces the name of a host in five projects', async () => {
+    it('replaces a hostname in five projects', async () => {
       const { page, user } = person;
       const [host, next] = [unique('old-host'), unique('new-host')];
       const projects = [shop];
@@ -218,23 +218,23 @@ for (const [where, width] of Object.entries(screens))
       const dialog = page.getByRole('dialog');
       expect(await dialog.getByLabel('Find').inputValue()).toBe(host);
       await dialog.getByLabel('Replace with').fill(next);
-      await person.press('Show the differences', dialog);
+      await person.press('Preview changes', dialog);
       await person.tap(dialog.getByRole('checkbox', { name: '0 of 5 configs' }));
       await person.press('Replace in 5', dialog);
-      await page.getByText(`${host} was replaced in 5 configs.`).waitFor();
+      await page.getByText(`Replaced ${host} in 5 configs.`).waitFor();
       for (const project of projects)
         expect(await contentOf(project, 'database')).toEqual({ host: `${next}.internal` });
       expect(person.taps).toBe(6);
 
-      await page.getByText('Nothing matches').waitFor();
-      // Its message is still there, and covers no button of the next dialog.
+      await page.getByText('No results').waitFor();
+      // The previous notification is still visible, and must not cover the next dialog's buttons.
       await page.getByLabel('Search in all projects').fill(next);
       await page.getByRole('main').getByRole('link', { name: 'database' }).nth(4).waitFor();
       await person.press('Replace');
       await dialog.getByLabel('Replace with').fill(host);
-      await person.press('Show the differences', dialog);
+      await person.press('Preview changes', dialog);
       await person.tap(dialog.getByRole('checkbox', { name: '0 of 5 configs' }));
       await person.press('Replace in 5', dialog);
-      await page.getByText(`${next} was replaced in 5 configs.`).waitFor();
+      await page.getByText(`Replaced ${next} in 5 configs.`).waitFor();
     });
   });

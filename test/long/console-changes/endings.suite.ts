@@ -4,7 +4,7 @@ import { describeConsole, inConsole } from '../../support/console-suite';
 import { WebhookReceiver } from '../../support/webhook-receiver';
 import type { Session, TestProject, World } from '../../support/world';
 
-describeConsole('what is changed, undone and ended in the console', () => {
+describeConsole('undoing and revoking in the console', () => {
   let world: World;
   let browser: Browser;
   let user: ConsoleUser;
@@ -21,19 +21,19 @@ describeConsole('what is changed, undone and ended in the console', () => {
   const inDialog = (name: string, on = page): Locator =>
     on.getByRole('dialog').getByRole('button', { name, exact: true });
 
-  it('a login elsewhere is ended, a new password ends all, and so does signing out everywhere', async () => {
+  it('revokes one session, and all sessions on a password change or on signing out everywhere', async () => {
     const member = await world.aUser();
     const somebody = await ConsoleUser.with(browser, world.url);
     const { page: own } = somebody;
     await somebody.signIn(member, '/account');
-    /** What else was handed out works until it expires. */
+    /** Access tokens work until they expire, so check the refresh token. */
     const isRenewed = async ({ refreshToken }: Session): Promise<boolean> =>
       (await world.http('post', '/v1/auth/refresh').send({ refreshToken })).status === 200;
-    // The first row is this browser, which has no such button.
-    await button('End', own).click();
+    // The first row is this browser, which has no Revoke button.
+    await own.getByRole('table').first().getByRole('button', { name: 'Revoke', exact: true }).click();
     await own.getByLabel('Your password', { exact: true }).fill(member.password);
-    await inDialog('End', own).click();
-    await own.getByText('The login has ended').waitFor();
+    await inDialog('Revoke', own).click();
+    await own.getByText('Session revoked').waitFor();
     expect(await isRenewed(member)).toBe(false);
 
     const { email } = member;
@@ -41,9 +41,9 @@ describeConsole('what is changed, undone and ended in the console', () => {
     await own.getByLabel('Current password', { exact: true }).fill(member.password);
     await own.getByLabel('New password', { exact: true }).fill(password);
     await button('Change password', own).click();
-    await own.getByText('Your password is changed').waitFor();
+    await own.getByText('Password changed').waitFor();
     await own.reload();
-    await own.getByLabel('E-mail').waitFor();
+    await own.getByLabel('Email').waitFor();
     const old = await world.http('post', '/v1/auth/login').send({ email, password: member.password });
     expect(old.status).toBe(401);
 
@@ -52,26 +52,26 @@ describeConsole('what is changed, undone and ended in the console', () => {
     await button('Sign out everywhere', own).click();
     await own.getByLabel('Your password', { exact: true }).fill(password);
     await inDialog('Sign out everywhere', own).click();
-    await own.getByLabel('E-mail').waitFor();
+    await own.getByLabel('Email').waitFor();
     expect(await isRenewed(elsewhere)).toBe(false);
     await somebody.close();
   });
 
-  it('a member gets another role', async () => {
+  it("changes a member's role and undoes it", async () => {
     const member = await world.aMember(project, 'viewer');
     await user.open(`/projects/${project.id}/members`);
     await page.getByRole('combobox', { name: `Role of ${member.email}` }).click();
     await page.getByRole('option', { name: /^editor/ }).click();
-    await page.getByText(`${member.email} is editor now`).waitFor();
+    await page.getByText(`${member.email} now has the editor role`).waitFor();
     const roleIn = async (id: string): Promise<string> =>
       (await world.as(member, 'get', `/v1/projects/${id}`).expect(200)).body.myRole;
     expect(await roleIn(project.id)).toBe('editor');
-    await button(`Make ${member.email} viewer again`).click();
-    await page.getByText(`${member.email} is viewer now`).waitFor();
+    await button(`Change ${member.email} back to viewer`).click();
+    await page.getByText(`${member.email} now has the viewer role`).waitFor();
     expect(await roleIn(project.id)).toBe('viewer');
   });
 
-  it('a member is removed with all roles in the environments, which are named before and given back after', async () => {
+  it('lists the roles that a removed member loses, and restores them on undo', async () => {
     const staging = await world.asAdmin('post', `/v1/projects/${project.id}/environments`).send({ name: 'staging' });
     const member = await world.aMember(project, 'viewer');
     const { id } = staging.body as { readonly id: string };
@@ -81,17 +81,17 @@ describeConsole('what is changed, undone and ended in the console', () => {
     await user.open(`/projects/${project.id}/members`);
     await button(`Remove ${email}`).click();
     const dialog = page.getByRole('dialog');
-    await dialog.getByText(`the role viewer in ${project.name}`).waitFor();
-    await dialog.getByText('the role editor in staging').waitFor();
+    await dialog.getByText(`the viewer role in ${project.name}`).waitFor();
+    await dialog.getByText('the editor role in staging').waitFor();
     await inDialog('Remove').click();
-    await button('Undo the removal').waitFor();
+    await button('Undo removal').waitFor();
     expect([await statusIn(project.id), await statusIn(id)]).toEqual([404, 404]);
-    await button('Undo the removal').click();
-    await page.getByText(`${email} has the roles of before`).waitFor();
+    await button('Undo removal').click();
+    await page.getByText(`Restored the roles of ${email}`).waitFor();
     expect([await statusIn(project.id), await statusIn(id)]).toEqual([200, 200]);
   });
 
-  it('a webhook is paused and switched on again, and a message sent once more', async () => {
+  it('pauses and enables a webhook, and redelivers an event', async () => {
     const receiver = await WebhookReceiver.start();
     const hooks = `/v1/projects/${project.id}/webhooks`;
     const hook = { url: receiver.url, events: ['webhook.disabled'] };
@@ -99,20 +99,20 @@ describeConsole('what is changed, undone and ended in the console', () => {
     const isEnabled = async () => (await world.asAdmin('get', `${hooks}/${body.id}`).expect(200)).body.enabled;
     await user.open(`/projects/${project.id}/webhooks/${body.id}`);
     await button('Pause').click();
-    await page.getByText('The webhook is paused').waitFor();
+    await page.getByText('Webhook paused').waitFor();
     expect(await isEnabled()).toBe(false);
-    await button('Switch on').click();
-    await page.getByText('The webhook is on').waitFor();
+    await button('Enable').click();
+    await page.getByText('Webhook enabled').waitFor();
     expect(await isEnabled()).toBe(true);
-    await button('Send a test').click();
+    await button('Send test event').click();
     await page.getByRole('cell', { name: 'delivered', exact: true }).waitFor();
-    await button('Send again').click();
-    await receiver.until('the same once more', () => receiver.received.length === 2);
+    await button('Redeliver').click();
+    await receiver.until('the redelivery', () => receiver.received.length === 2);
     expect(new Set(receiver.received.map(({ id }) => id)).size).toBe(1);
     await receiver.stop();
   });
 
-  it('a promotion is undone where it is told', async () => {
+  it('undoes a promotion from its notification', async () => {
     const schema = await world.aSchema();
     for (const key of ['cart', 'checkout']) await world.aConfig(project, schema, key);
     const made = await world.asAdmin('post', `/v1/projects/${project.id}/environments`).send({ name: 'staging' });
@@ -124,43 +124,43 @@ describeConsole('what is changed, undone and ended in the console', () => {
     await inDialog('Promote 2 to staging').click();
     await page.getByText('2 configs promoted to staging').waitFor();
     expect(await configsIn(made.body.id)).toBe(2);
-    await button('Undo the promotion').click();
-    await page.getByText('staging is as it was before').waitFor();
+    await button('Undo promotion').click();
+    await page.getByText('Undid the promotion to staging').waitFor();
     expect(await configsIn(made.body.id)).toBe(0);
   });
 
-  it('a config that was deleted comes back, from the message, from its own page and from the list', async () => {
+  it('restores a deleted config from the notification, its own page and the list', async () => {
     const { key } = await world.aConfig(project, await world.aSchema(), undefined, { port: 4711 });
     const path = `/projects/${project.id}/configs/${key}`;
     const stored = async () => (await world.asAdmin('get', `/v1${path}`).expect(200)).body;
     await user.open(path);
     await button('Delete').click();
     await inDialog('Delete').click();
-    await button('Undo the deletion').click();
-    await page.getByText(`${key} is there again`).waitFor();
+    await button('Undo delete').click();
+    await page.getByText(`Restored ${key}`).waitFor();
     expect(await stored()).toMatchObject({ version: 3, content: { port: 4711 } });
 
     await world.asAdmin('delete', `/v1${path}`).expect(204);
     await user.open(path);
     await page.getByText(`${key} was deleted`).waitFor();
-    await button('Bring back version 3').click();
+    await button('Restore version 3').click();
     await page.getByRole('textbox', { name: 'port', exact: true }).waitFor();
     expect(await stored()).toMatchObject({ version: 5, content: { port: 4711 } });
 
-    // From the list, while this tab still has what was deleted.
+    // From the list, while this tab still has the deleted config cached.
     await button('Delete').click();
     await inDialog('Delete').click();
     await button('Deleted configs').click();
     await page.getByRole('link', { name: key, exact: true }).click();
-    await button('Bring back version 5').click();
+    await button('Restore version 5').click();
     await page.getByRole('textbox', { name: 'port', exact: true }).waitFor();
     expect(await stored()).toMatchObject({ version: 7, content: { port: 4711 } });
-    // Browsers note that there was none.
+    // The browser logs the 404s.
     const complaints = user.complaints.splice(0);
     expect(complaints.filter((each) => !each.startsWith('Failed to load resource'))).toEqual([]);
   });
 
-  it('a filter that ends with a star finds the keys that begin so, and no contents', async () => {
+  it('treats a filter ending in * as a key prefix, and does not match values', async () => {
     const schema = await world.aSchema({});
     await world.aConfig(project, schema, 'app.one', 1);
     await world.aConfig(project, schema, 'other', 'app.two');
@@ -173,8 +173,8 @@ describeConsole('what is changed, undone and ended in the console', () => {
     await page.waitForURL('**/configs?prefix=app.');
   });
 
-  it('another member is made the leader', async () => {
-    // One node is enough to see what the page asks for: groups of nodes have suites of their own.
+  it('transfers leadership to another node', async () => {
+    // One node is enough to check the page's request. Real clusters have their own suites.
     const other = { id: 'node-2', role: 'voter', isLeader: false, matchIndex: null, lastContactMs: 1 };
     let wanted: unknown;
     await page.route('**/v1/cluster', async (route) => {
@@ -190,21 +190,21 @@ describeConsole('what is changed, undone and ended in the console', () => {
     await user.open('/cluster');
     await button('Make leader node-2').click();
     await inDialog('Make leader').click();
-    await page.getByText('node-2 leads now').waitFor();
+    await page.getByText('node-2 is now the leader').waitFor();
     expect(wanted).toEqual({ to: 'node-2' });
     await page.unrouteAll({ behavior: 'wait' });
   });
 
-  it('who comes over a connection that the browser does not trust is told why they cannot sign in', async () => {
+  it('explains why signing in is not possible over an insecure connection', async () => {
     const somebody = await ConsoleUser.with(browser, world.url);
-    // Browsers leave this header out there, and the node answers as it would.
+    // Browsers omit this header on insecure connections, so the node responds as it would there.
     await somebody.page.route('**/console/session', async (route) => {
       const { 'sec-fetch-site': _left, ...headers } = await route.request().allHeaders();
       await route.fulfill({ response: await route.fetch({ headers }) });
     });
     await somebody.open('/');
-    await somebody.page.getByText('Signing in to the console needs HTTPS').waitFor();
-    expect(await somebody.page.getByLabel('E-mail').count()).toBe(0);
+    await somebody.page.getByText('Signing in to the console requires HTTPS').waitFor();
+    expect(await somebody.page.getByLabel('Email').count()).toBe(0);
     expect(await somebody.hindrancesEverywhere()).toEqual([]);
     await somebody.close();
   });

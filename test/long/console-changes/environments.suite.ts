@@ -20,7 +20,7 @@ describeConsole('environments in the console', () => {
     project = await world.aProject();
   });
 
-  it('goes from one project to another, and from a config to the same one in an environment', async () => {
+  it('switches between projects, and to the same config in another environment', async () => {
     const { page } = user;
     const other = await world.aProject();
     const key = unique('config');
@@ -32,7 +32,7 @@ describeConsole('environments in the console', () => {
     await page.getByRole('menuitem', { name: 'staging' }).click();
     await page.waitForURL(`**/projects/${staging}/configs/${key}`);
     await page.getByRole('button', { name: 'Environment: staging. Switch' }).waitFor();
-    // Other screens stay the same too.
+    // Other screens are preserved too.
     await page.getByRole('navigation').getByRole('link', { name: 'Members' }).click();
     await page.getByRole('heading', { level: 1, name: 'Members' }).waitFor();
     await page.getByRole('button', { name: 'Environment: staging. Switch' }).click();
@@ -44,7 +44,7 @@ describeConsole('environments in the console', () => {
     await page.getByRole('row').filter({ hasText: project.name }).getByText(`${key} by you`).waitFor();
     await page.getByRole('main').getByRole('link', { name: other.name, exact: true }).click();
     await page.getByText('No configs yet').waitFor();
-    // Where there are no environments, nobody is in one.
+    // A project without environments has no environment switcher.
     expect(await page.getByRole('button', { name: /^Environment: / }).count()).toBe(0);
   });
 
@@ -74,12 +74,12 @@ describeConsole('environments in the console', () => {
     await page.keyboard.press('Escape');
   });
 
-  it('shows project administrators the environments in which they have no role, and adds nobody to one unasked', async () => {
+  it('shows project admins the environments they have no role in, and adds members to an environment only on request', async () => {
     const [staging, production] = [
       await post(`/v1/projects/${project.id}/environments`, { name: 'staging' }),
       await post(`/v1/projects/${project.id}/environments`, { name: 'production' }),
     ];
-    // Later than the environments, which have members of their own.
+    // Added after the environments were created, so not a member of them.
     const administrator = await world.aMember(project, 'admin');
     await post(`/v1/projects/${staging.id}/roles`, { userId: administrator.userId, role: 'admin' });
     await world.aConfig(project, await world.aSchema());
@@ -116,7 +116,7 @@ describeConsole('environments in the console', () => {
     await somebody.close();
   });
 
-  it('compares all configs with those of an environment, however many there are', async () => {
+  it('compares any number of configs with an environment', async () => {
     const { page } = user;
     const { id: schemaId } = await world.aSchema(true);
     const configs = Array.from({ length: 230 }, (_, n) => `key-${String(n).padStart(3, '0')}`);
@@ -134,16 +134,16 @@ describeConsole('environments in the console', () => {
     await post(`/v1/projects/${staging}/configs`, { key: 'only-there', schemaId, content: { port: 1 } });
     await user.open(`/projects/${project.id}/environments`);
     const row = (key: string) => page.getByRole('row').filter({ hasText: key });
-    await row('key-000').getByText('the same').waitFor();
+    await row('key-000').getByText('same as base').waitFor();
     const last = page.getByRole('main').getByRole('row').last();
     while ((await row('only-there').count()) === 0) await last.scrollIntoViewIfNeeded();
-    await row('key-229').getByText('1 of its own').waitFor();
-    await row('key-229').getByText('not there').waitFor();
-    // What only an environment has stands there too: neither the project nor the other environment has it.
-    await row('only-there').getByText('1 of its own').waitFor();
-    expect(await row('only-there').getByText('not there').count()).toBe(2);
+    await row('key-229').getByText('1 override').waitFor();
+    await row('key-229').getByText('missing').waitFor();
+    // A config that exists in only one environment is listed too, as missing in the other two columns.
+    await row('only-there').getByText('1 override').waitFor();
+    expect(await row('only-there').getByText('missing').count()).toBe(2);
 
-    // A promotion of all of them shows as many as somebody reads, and brings all.
+    // A promotion of all configs renders them in pages, but promotes every selected one.
     await page.getByRole('button', { name: 'Promote to empty' }).click();
     const dialog = page.getByRole('dialog');
     await dialog.getByRole('checkbox', { name: '0 of 230 configs' }).check();
@@ -153,12 +153,12 @@ describeConsole('environments in the console', () => {
     await boxes.nth(200).uncheck();
     await dialog.getByRole('button', { name: 'Promote 229 to empty' }).click();
     await page.getByText('229 configs promoted to empty').waitFor();
-    await row('key-000').getByText('not there').waitFor({ state: 'detached' });
-    await page.getByRole('button', { name: 'Undo the promotion' }).click();
-    await row('key-000').getByText('not there').waitFor();
+    await row('key-000').getByText('missing').waitFor({ state: 'detached' });
+    await page.getByRole('button', { name: 'Undo promotion' }).click();
+    await row('key-000').getByText('missing').waitFor();
   });
 
-  it('promotes what one chooses, one config alone too, and says which get another schema', async () => {
+  it('promotes selected configs or a single one, and shows schema changes', async () => {
     const { page } = user;
     const [plain, strict] = [await world.aSchema(true, unique('plain')), await world.aSchema(true, unique('strict'))];
     const keys = ['cart', 'checkout', 'search'];
@@ -178,7 +178,7 @@ describeConsole('environments in the console', () => {
     await page.getByRole('button', { name: 'Promote to staging' }).click();
     const dialog = page.getByRole('dialog');
     await dialog.getByText(`schema: ${plain.name} (version 1) → ${strict.name} (version 1)`).nth(2).waitFor();
-    await dialog.getByText('Choose at least one').waitFor();
+    await dialog.getByText('Select at least one config').waitFor();
     await dialog.getByRole('checkbox', { name: 'cart' }).check();
     await dialog.getByRole('button', { name: 'Promote 1 to staging' }).click();
     await page.getByText('cart promoted to staging').waitFor();
@@ -189,7 +189,7 @@ describeConsole('environments in the console', () => {
     await page.getByText('search promoted to staging').waitFor();
     expect(await moved()).toEqual(['cart', 'search']);
 
-    // All are those that one has seen.
+    // Only the configs that were previewed are promoted.
     await user.open(`/projects/${project.id}/environments`);
     await page.getByRole('button', { name: 'Promote to staging' }).click();
     await dialog.getByRole('checkbox', { name: 'checkout' }).check();
@@ -197,7 +197,7 @@ describeConsole('environments in the console', () => {
     const change = { content: { port: 2 }, expectedVersion: 2 };
     await world.asAdmin('put', `/v1/projects/${project.id}/configs/checkout`).send(change).expect(200);
     await dialog.getByRole('button', { name: 'Promote 1 to staging' }).click();
-    await dialog.getByText('has changed since you saw it').waitFor();
+    await dialog.getByText('changed after you opened this preview').waitFor();
     await dialog.getByRole('listitem').filter({ hasText: 'port new: 8080' }).waitFor();
     expect(await moved()).toEqual(['cart', 'search']);
     expect(await dialog.getByRole('checkbox', { name: 'late' }).isChecked()).toBe(false);
@@ -206,7 +206,7 @@ describeConsole('environments in the console', () => {
     expect(await moved()).toEqual(keys);
   });
 
-  it('brings to production what staging has tried, and says in the base that no environment has it yet', async () => {
+  it('promotes from staging to production, and notes that a base change has not been promoted yet', async () => {
     const { page } = user;
     const { key } = await world.aConfig(project, await world.aSchema(true), 'checkout', { port: 1 });
     const path = `/projects/${project.id}/configs/${key}`;
@@ -226,7 +226,7 @@ describeConsole('environments in the console', () => {
     await titleIs(`checkout · base · ${project.name} · Config Guardian`);
     await field(page, 'port').fill('2');
     await publish(page);
-    await page.getByText('Version 2 published in base. No environment has it yet').waitFor();
+    await page.getByText('Version 2 published in base. Not promoted to any environment yet').waitFor();
     await page.getByRole('status').getByRole('button', { name: 'Promote' }).click();
     const dialog = page.getByRole('dialog');
     await dialog.getByRole('button', { name: 'Promote to staging' }).click();

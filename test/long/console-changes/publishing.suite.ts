@@ -27,7 +27,7 @@ describeConsole('publishing from the console', () => {
     (await world.asAdmin('get', `/v1/projects/${project.id}/configs/${name}`).expect(200)).body;
   const history = async () => (await world.asAdmin('get', `/v1${path}/revisions`).expect(200)).body.items;
 
-  it('gathers what is edited in two configs, publishes it at once, and undoes it at once', async () => {
+  it('publishes two drafts as one changeset, and undoes it atomically', async () => {
     const { schemaId } = await stored();
     const body = { key: 'cart', schemaId, content: { port: 8080 } };
     await world.asAdmin('post', `/v1/projects/${project.id}/environments`).send({ name: 'production' }).expect(201);
@@ -42,13 +42,13 @@ describeConsole('publishing from the console', () => {
     await page.getByText('8081').nth(1).waitFor();
     await page.getByLabel('Title').fill('both move');
     await page.getByRole('button', { name: 'Publish all 2' }).click();
-    await page.getByText('2 configs published together in base. No environment has this yet.').waitFor();
+    await page.getByText('Published 2 configs in base. Not promoted to any environment yet.').waitFor();
     expect([(await stored('cart')).content, (await stored()).content]).toEqual([{ port: 8081 }, { port: 8081 }]);
     await page.getByRole('button', { name: 'Undo both move' }).click();
     const dialog = page.getByRole('dialog');
     await dialog.getByText('port 8081 → 8080').nth(1).waitFor();
     await dialog.getByRole('button', { name: 'Undo', disabled: false }).click();
-    await page.getByText('both move was undone').waitFor();
+    await page.getByText('Undid “both move”').waitFor();
     expect([(await stored('cart')).content, (await stored()).content]).toEqual([{ port: 8080 }, { port: 8080 }]);
     const undone = { name: 'Undo: both move', exact: true };
     await page.getByRole('cell', undone).waitFor();
@@ -61,7 +61,7 @@ describeConsole('publishing from the console', () => {
     await somebody.close();
   });
 
-  it('takes along what is being edited when a version is undone, and says which edits are of an older one', async () => {
+  it('keeps the draft when a version is undone, and flags a draft of an older version', async () => {
     const whole = { type: 'integer' };
     const rules = { type: 'object', properties: { port: whole, size: whole } };
     const { key: name } = await world.aConfig(project, await world.aSchema(rules), 'sized', { port: 1, size: 10 });
@@ -71,22 +71,22 @@ describeConsole('publishing from the console', () => {
     await publish(page);
     await field(page, 'size').fill('11');
     await page.getByRole('button', { name: 'Undo version 2' }).click();
-    await page.getByText('as it was in version 1').waitFor();
+    await page.getByText('rolled back to version 1').waitFor();
     await page.getByText('1 change', { exact: true }).waitFor();
     expect([await field(page, 'port').inputValue(), await field(page, 'size').inputValue()]).toEqual(['1', '11']);
     expect(await page.getByText('was published').count()).toBe(0);
 
     const change = { content: { port: 3, size: 10 }, expectedVersion: 3 };
     await world.asAdmin('put', `/v1${own}`).send(change).expect(200);
-    await page.getByRole('navigation').getByRole('link', { name: 'Changes' }).click();
-    await page.getByText('Version 4 was published meanwhile').waitFor();
-    await page.getByText('Choose at least one').waitFor();
+    await page.getByRole('navigation').getByRole('link', { name: 'Drafts' }).click();
+    await page.getByText('Version 4 has been published since').waitFor();
+    await page.getByText('Select at least one config').waitFor();
     await page.getByRole('button', { name: `Discard ${name}` }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Discard' }).click();
-    await page.getByText('Nothing was published together yet').waitFor();
+    await page.getByText('No drafts').waitFor();
   });
 
-  it('says while a schema is typed which configs it breaks, leads to each, and Back loses nothing', async () => {
+  it('lists the configs that a schema edit would break, links to each, and keeps the draft on Back', async () => {
     const { schemaId } = await stored();
     const items = Array.from({ length: 20 }, (_, n) => ({
       ...{ projectId: project.id, key: `other-${n}`, operation: 'create', schemaId },
@@ -96,10 +96,10 @@ describeConsole('publishing from the console', () => {
     await user.open(`/schemas/${schemaId}?tab=json`);
     await page.getByText('9999').dblclick();
     await page.keyboard.type('80');
-    const impact = page.getByText('21 of 21 configs would no longer be valid');
+    const impact = page.getByText('21 of 21 configs would become invalid');
     await impact.waitFor();
     await page.getByRole('button', { name: 'Publish', disabled: true }).waitFor();
-    await page.getByText('Change these configs first').waitFor();
+    await page.getByText('Fix these configs').waitFor();
     const broken = page.getByRole('status').getByRole('link');
     expect((await broken.allInnerTexts()).toSorted()).toEqual([key, ...items.map((item) => item.key)].toSorted());
     await broken.filter({ hasText: key }).click();
@@ -109,14 +109,14 @@ describeConsole('publishing from the console', () => {
     await page.getByRole('button', { name: 'Discard' }).click();
   });
 
-  it('sends a change whose answer is lost again under the same key, with its note, and it counts once', async () => {
+  it('retries a write with the same idempotency key and note after a lost response, and applies it once', async () => {
     const sent: (string | undefined)[] = [];
     await page.route(`**/configs/${key}`, async (route) => {
       if (route.request().method() !== 'PUT') return route.continue();
       sent.push(route.request().headers()['idempotency-key']);
       if (sent.length > 1) return route.continue();
       await route.fetch();
-      const body = '{"code":"outcome-unknown","title":"The answer came too late"}';
+      const body = '{"code":"outcome-unknown","title":"Outcome unknown"}';
       return route.fulfill({ status: 504, contentType: 'application/problem+json', body });
     });
     await user.open(path);
@@ -127,14 +127,14 @@ describeConsole('publishing from the console', () => {
     expect(await history()).toMatchObject([{ version: 2, note: 'The old one is taken.' }, { version: 1 }]);
   });
 
-  it('says how many instances run the new version', async () => {
+  it('shows how many instances are running the new version', async () => {
     const client = await connect({ urls: world.url, apiKey: project.apiKey, app: 'shop', instance: 'a' });
     try {
       await user.open(path);
       await field(page, 'port').fill('8081');
       await publish(page);
-      await page.getByText('1 of 1 instance runs it').waitFor();
-      // The service keeps the key that somebody has replaced, and with it the values.
+      await page.getByText('1 of 1 instance running it').waitFor();
+      // The service keeps the rotated key, and therefore the old values.
       await world.asAdmin('post', `/v1/projects/${project.id}/api-key/regenerate`).expect(200);
       const { version } = await stored();
       const change = { content: { port: 8082 }, expectedVersion: version };
@@ -146,7 +146,7 @@ describeConsole('publishing from the console', () => {
     }
   });
 
-  it('names the environment that an undo changes, and who runs it', async () => {
+  it('shows the environment and instances that an undo affects', async () => {
     const { body: production } = await world
       .asAdmin('post', `/v1/projects/${project.id}/environments`)
       .send({ name: 'production' })
@@ -155,33 +155,33 @@ describeConsole('publishing from the console', () => {
     await user.open(`/projects/${production.id}/configs/${key}`);
     await field(page, 'port').fill('8081');
     await publish(page);
-    await page.getByRole('status').getByText('No service is connected').waitFor();
+    await page.getByRole('status').getByText('No services connected').waitFor();
     expect(await user.hindrancesEverywhere()).toEqual([]);
     await page.getByRole('button', { name: 'Undo version 2 in production', exact: true }).click();
-    await page.getByText('Version 3 published in production: as it was in version 1').waitFor();
+    await page.getByText('Version 3 published in production: rolled back to version 1').waitFor();
   });
 
-  it('reads what the node knows when it has no majority, and publishes nothing then', async () => {
+  it('reads locally and disables publishing when the node has no quorum', async () => {
     const body = '{"status":"unavailable","checks":{"raft":{"status":"unavailable","detail":"No leader is known."}}}';
     await page.route('**/ready', (route) => route.fulfill({ status: 503, contentType: 'application/json', body }));
     await user.open(path);
     await field(page, 'port').fill('8081');
-    await page.getByText('no connection to a majority').waitFor();
-    await page.getByText('The node cannot take changes now').waitFor();
+    await page.getByText('cannot reach a quorum').waitFor();
+    await page.getByText('The node is not accepting changes right now').waitFor();
     expect(await page.getByRole('button', { name: 'Review' }).isDisabled()).toBe(true);
     expect(await user.hindrances()).toEqual([]);
-    await page.getByRole('navigation').getByRole('link', { name: 'Changes' }).click();
-    await page.getByRole('button', { name: 'Publish it', disabled: true }).waitFor();
-    await page.getByText('The node cannot take changes now').waitFor();
+    await page.getByRole('navigation').getByRole('link', { name: 'Drafts' }).click();
+    await page.getByRole('button', { name: 'Publish draft', disabled: true }).waitFor();
+    await page.getByText('The node is not accepting changes right now').waitFor();
     await page.goBack();
     const local = page.waitForRequest(/\/revisions\?.*consistency=local/);
     await page.getByRole('tab', { name: 'History' }).click();
     await local;
     await page.unroute('**/ready');
-    await page.getByText('no connection to a majority').waitFor({ state: 'detached' });
+    await page.getByText('cannot reach a quorum').waitFor({ state: 'detached' });
   });
 
-  it('works on a phone, in dark colours, with one text below the other', async () => {
+  it('works on a phone in dark mode, with a unified diff', async () => {
     const somebody = await ConsoleUser.with(browser, world.url, { width: 390 });
     const { page: phone } = somebody;
     const colour = () => phone.evaluate('getComputedStyle(document.body).backgroundColor');
@@ -191,23 +191,23 @@ describeConsole('publishing from the console', () => {
     await phone.emulateMedia({ colorScheme: 'dark' });
     await eventually('the page is dark', async () => (await colour()) !== light);
     await phone.getByRole('button', { name: 'Review' }).click();
-    await phone.getByRole('textbox', { name: 'Your text, with what it replaces' }).waitFor();
+    await phone.getByRole('textbox', { name: 'Your draft, unified diff' }).waitFor();
     expect(await somebody.hindrancesEverywhere()).toEqual([]);
     await phone.getByRole('button', { name: 'Publish', exact: true }).click();
     await phone.getByText('Version 2 published').waitFor();
     await somebody.close();
   });
 
-  it('renews a login only for somebody who does something, and keeps nothing after the sign-out', async () => {
+  it('extends a session only for an active user, and keeps nothing after sign-out', async () => {
     const somebody = await ConsoleUser.with(browser, world.url);
     const { page: own, context } = somebody;
     await own.clock.install();
     await somebody.signIn(world.admin, path);
     const drafts = () => own.evaluate(`Object.keys(sessionStorage).filter((name) => name.startsWith('draft ')).length`);
-    /** How the page asks for another token. It does so by itself, because it goes on asking which services are connected. */
+    /** Returns the HTTP method of the next token renewal. Polling for instances triggers it without user activity. */
     const renewal = async (): Promise<string> => {
       const asking = own.waitForRequest(/\/console\/session$/);
-      // Begun before there can be an answer.
+      // Start waiting before the response can arrive.
       const isRenewed = asking.then(() => own.waitForResponse(/\/instances$/));
       await own.clock.fastForward(accessTokenMs);
       await isRenewed;
@@ -216,24 +216,24 @@ describeConsole('publishing from the console', () => {
     await field(own, 'port').fill('8081');
     await own.reload();
     await own.getByText('1 change').waitFor();
-    // Neither a key nor a pointer is pressed.
+    // No key press or pointer event, so this does not count as activity.
     await own.getByRole('tab', { name: 'Used by' }).dispatchEvent('click');
-    await own.getByText('No service is connected').waitFor();
+    await own.getByText('No services connected').waitFor();
     expect(await renewal()).toBe('GET');
     await own.keyboard.press('Shift');
     expect(await renewal()).toBe('PUT');
     expect(await drafts()).toBe(1);
     await own.getByRole('button', { name: 'Your account' }).click();
     await own.getByRole('menuitem', { name: 'Sign out' }).click();
-    await own.getByText('What you have edited in this tab and not published is lost then').waitFor();
+    await own.getByText('Your unpublished drafts in this tab will be lost').waitFor();
     await own.getByRole('dialog').getByRole('button', { name: 'Sign out' }).click();
-    await own.getByLabel('E-mail').waitFor();
+    await own.getByLabel('Email').waitFor();
     expect(await drafts()).toBe(0);
     expect(await context.cookies()).toEqual([]);
     await somebody.close();
   });
 
-  it('promotes from the environment one stands in, and says what stays there', async () => {
+  it('promotes from the current environment, and explains that overrides are not promoted', async () => {
     const environment = async (name: string): Promise<string> => {
       const made = await world.asAdmin('post', `/v1/projects/${project.id}/environments`).send({ name }).expect(201);
       const { id } = made.body as { id: string };
@@ -246,10 +246,10 @@ describeConsole('publishing from the console', () => {
     await user.open(`/projects/${staging}/environments`);
     await page.getByText('port 7001').waitFor();
     await page.getByRole('button', { name: 'Promote to production' }).click();
-    await page.getByText('What staging has of its own stays there').waitFor();
+    await page.getByText('Overrides in staging are never promoted').waitFor();
   });
 
-  it('lets an editor bring back the values of a version, and leaves the schema that it has now', async () => {
+  it('lets an editor roll back the values while keeping the current schema', async () => {
     const editor = await world.aMember(project, 'editor');
     const { id: schemaId } = await world.aSchema(true, unique('other'));
     const change = { content: { port: 1 }, schemaId, expectedVersion: 1 };
@@ -257,9 +257,9 @@ describeConsole('publishing from the console', () => {
     const somebody = await ConsoleUser.with(browser, world.url);
     const { page: own } = somebody;
     await somebody.signIn(editor, `${path}?tab=history`);
-    await own.getByRole('button', { name: 'Bring back version 1' }).click();
+    await own.getByRole('button', { name: 'Roll back to version 1' }).click();
     const dialog = own.getByRole('dialog');
-    await dialog.getByText('which only administrators can bring back').waitFor();
+    await dialog.getByText('Only administrators can roll back the schema').waitFor();
     await dialog.getByRole('button', { name: 'Publish' }).click();
     await own.getByText('Version 3 published').waitFor();
     expect(await stored()).toMatchObject({ version: 3, schemaId, content: { port: 8080 } });
@@ -267,7 +267,7 @@ describeConsole('publishing from the console', () => {
     await somebody.close();
   });
 
-  it('takes nobody back who has left before a schema was there', async () => {
+  it('does not navigate a user who left the screen before the schema was created', async () => {
     let answer = (): void => undefined;
     const answered = new Promise<void>((resolve) => (answer = resolve));
     await page.route('**/v1/schemas', async (route) => {
@@ -276,13 +276,13 @@ describeConsole('publishing from the console', () => {
     });
     await user.open(`/projects/${project.id}/new-config`);
     await page.getByRole('link', { name: 'Create a schema' }).click();
-    await page.getByText('It needs a name').waitFor();
+    await page.getByText('Enter a name').waitFor();
     await field(page, 'Name').fill(unique('late'));
     await page.getByRole('button', { name: 'Create schema' }).click();
     await page.goBack();
     await field(page, 'Key').fill('typed');
     answer();
-    await page.getByText('The schema is there').waitFor();
+    await page.getByText('Schema created').waitFor();
     expect(await field(page, 'Key').inputValue()).toBe('typed');
     await page.unroute('**/v1/schemas');
   });

@@ -4,10 +4,10 @@ import { describeConsole, inConsole } from '../../support/console-suite';
 import type { TestProject, World } from '../../support/world';
 
 const key = 'checkout';
-/** What others did is shown a quarter of a minute later at most: that time is over now. */
+/** The page polls every 15 seconds. Skip ahead to the next poll. */
 const askForNews = (page: Page): Promise<void> => page.clock.fastForward(15_000);
 
-describeConsole('a change that others approve', () => {
+describeConsole('a change request in the console', () => {
   let world: World;
   let browser: Browser;
   let project: TestProject;
@@ -34,75 +34,75 @@ describeConsole('a change that others approve', () => {
     return user;
   };
 
-  it('is asked for, rejected, edited, approved on a phone, published, and undone', async () => {
+  it('is opened, rejected, edited, approved on a phone, published and undone', async () => {
     const author = await anEditor(configPath());
     const { page } = author;
     await field(page, 'port').fill('8081');
     await page.getByRole('button', { name: 'Review' }).click();
-    await page.getByLabel('Why?').fill('More room.');
-    const ask = page.getByRole('button', { name: 'Ask for approval' });
+    await page.getByLabel('Reason', { exact: true }).fill('More room.');
+    const ask = page.getByRole('button', { name: 'Request approval' });
     await ask.waitFor();
     expect(await page.getByRole('button', { name: /^(Publish|Emergency)/ }).count()).toBe(0);
     expect(await author.hindrancesEverywhere()).toEqual([]);
     await ask.click();
-    await page.getByText('Your request waits for one approval').waitFor();
-    await page.getByRole('link', { name: 'See the request' }).click();
+    await page.getByText('Your change request is waiting for 1 approval').waitFor();
+    await page.getByRole('link', { name: 'View change request' }).click();
     await page.getByText('One more approval is needed').waitFor();
     expect(await author.hindrancesEverywhere()).toEqual([]);
 
     const other = await anEditor(`/projects/${project.id}/requests`, 390);
     const phone = other.page;
-    await phone.getByRole('heading', { name: 'Waiting for you' }).waitFor();
+    await phone.getByRole('heading', { name: 'Needs your attention' }).waitFor();
     await phone.getByRole('link', { name: `${key}: port` }).click();
     await phone.getByText('port 8080 → 8081').waitFor();
     await phone.getByRole('button', { name: 'Reject' }).click();
-    await phone.getByRole('dialog').getByLabel('Why?').fill('It is taken.');
+    await phone.getByRole('dialog').getByLabel('Reason', { exact: true }).fill('It is taken.');
     await phone.getByRole('dialog').getByRole('button', { name: 'Reject' }).click();
-    await phone.getByText('It was rejected: It is taken.').waitFor();
+    await phone.getByText('Rejected: It is taken.').waitFor();
 
     await askForNews(page);
-    await page.getByText('It was rejected: It is taken.').waitFor();
+    await page.getByText('Rejected: It is taken.').waitFor();
     await page.getByRole('button', { name: 'Edit' }).click();
     await field(page, 'port').fill('8082');
     await page.getByRole('button', { name: 'Save' }).click();
-    await page.getByText('Saved. It needs new approvals.').waitFor();
+    await page.getByText('Saved. The change request needs to be approved again.').waitFor();
 
-    // Whoever has read something else reads this first.
+    // A reviewer who saw the earlier content has to review the edit first.
     await askForNews(phone);
-    await phone.getByRole('button', { name: 'I have read it' }).click();
+    await phone.getByRole('button', { name: 'I have reviewed it' }).click();
     await phone.getByText('port 8080 → 8082').waitFor();
     expect(await other.hindrancesEverywhere()).toEqual([]);
     await phone.getByRole('button', { name: 'Approve' }).click();
-    await phone.getByText('You have approved it').waitFor();
+    await phone.getByText('Change request approved').waitFor();
     expect(await portNow()).toBe(8080);
 
     await askForNews(page);
     await page.getByRole('button', { name: 'Publish' }).click();
-    await page.getByText('It is published').waitFor();
+    await page.getByText('Change request published').waitFor();
     expect(await portNow()).toBe(8082);
     await page.getByRole('button', { name: 'Undo' }).click();
     await page.getByRole('dialog').getByText('port 8082 → 8080').waitFor();
     await page.getByRole('dialog').getByRole('button', { name: 'Undo', disabled: false }).click();
-    await page.getByText(`${key}: port was undone`).waitFor();
+    await page.getByText(`Undid “${key}: port”`).waitFor();
     expect(await portNow()).toBe(8080);
     expect([...author.complaints, ...other.complaints]).toEqual([]);
   });
 
-  it('leads its author to the editor when somebody else has changed the same value', async () => {
+  it('sends its author to the editor when another user changed the same value', async () => {
     const author = await anEditor(configPath());
     const { page } = author;
     await field(page, 'port').fill('8081');
     await page.getByRole('button', { name: 'Review' }).click();
-    await page.getByRole('button', { name: 'Ask for approval' }).click();
-    await page.getByRole('link', { name: 'See the request' }).click();
+    await page.getByRole('button', { name: 'Request approval' }).click();
+    await page.getByRole('link', { name: 'View change request' }).click();
     await page.getByText('One more approval is needed').waitFor();
     const urgent = { content: { port: 9000, host: 'b' }, expectedVersion: 1, emergency: 'Checkout is down.' };
     await world.asAdmin('put', `/v1${configPath()}`).send(urgent).expect(200);
 
-    const emergency = page.getByRole('status').filter({ hasText: 'Changed without approval' });
+    const emergency = page.getByRole('status').filter({ hasText: 'Emergency change' });
     await askForNews(page);
     await emergency.getByText('Checkout is down.').waitFor();
-    await page.getByRole('button', { name: 'Bring up to date' }).click();
+    await page.getByRole('button', { name: 'Update to latest' }).click();
     await page.getByText('Version 2 was published').waitFor();
     await page.getByRole('button', { name: 'Merge' }).click();
     const dialog = page.getByRole('dialog');
@@ -112,9 +112,9 @@ describeConsole('a change that others approve', () => {
     await page.getByText('port 9000 → 8081').waitFor();
     expect(await page.getByRole('listitem').filter({ hasText: 'host' }).count()).toBe(0);
 
-    await emergency.getByRole('button', { name: 'I have looked at it' }).click();
+    await emergency.getByRole('button', { name: 'Acknowledge' }).click();
     await emergency.waitFor({ state: 'detached' });
-    // The browser notes the refusal of the update.
+    // The browser logs the rejected update.
     expect(author.complaints).toEqual([expect.stringContaining('409')]);
   });
 });

@@ -5,7 +5,7 @@ import { describeConsole, inConsole } from '../../support/console-suite';
 import type { TestProject, World } from '../../support/world';
 import { unique } from '../../support/world';
 
-/** All that the browser keeps for the console, as one text. */
+/** Everything that the browser stores for the console, as one string. */
 const kept = (page: Page): Promise<string> =>
   page.evaluate<string>(`(async () => {
     const all = [JSON.stringify({ ...localStorage }), JSON.stringify({ ...sessionStorage }), document.cookie, location.href];
@@ -44,31 +44,31 @@ describeConsole('secrets in the console', () => {
     (await world.http('get', `/v1/read/${apiKey}/${key}`).expect(200)).body.content;
   const login = { type: 'object', properties: { password: { type: 'string', format: 'password', minLength: 4 } } };
 
-  it('moves a password out of a config, and keeps it nowhere in the browser', async () => {
+  it('moves a password to a secret, and stores it nowhere in the browser', async () => {
     const { page } = user;
     const key = unique('login');
     await world.aConfig(project, await world.aSchema(login), key, { password: 'hunter2-open' });
     await user.open(`/projects/${project.id}/configs/${key}`);
-    await page.getByText('Everybody who may look at this config can read this text.').waitFor();
-    await page.getByRole('button', { name: 'Put into a secret: password' }).click();
+    await page.getByText('Anyone who can view this config can read this value.').waitFor();
+    await page.getByRole('button', { name: 'Move to secret: password' }).click();
     await page.getByLabel('Name', { exact: true }).fill('db');
-    await page.getByRole('dialog').getByRole('button', { name: 'Put into a secret', exact: true }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Move to secret', exact: true }).click();
     await page.getByRole('combobox', { name: 'password' }).waitFor();
 
     await page.getByRole('button', { name: 'Review' }).click();
     const review = page.getByRole('dialog', { name: `Publish ${key}` });
-    await review.getByText('The history keeps what was there before').waitFor();
+    await review.getByText('The old value remains in the history').waitFor();
     await review.getByText('secret "db"').first().waitFor();
     await page.keyboard.press('Escape');
     await publish(page);
     expect(await got(key)).toEqual({ password: 'hunter2-open' });
 
-    await page.getByRole('button', { name: 'New value: db' }).click();
+    await page.getByRole('button', { name: 'Rotate: db' }).click();
     await page.getByLabel('Value', { exact: true }).fill('hunter3-hidden');
-    await page.getByRole('button', { name: 'Replace the value' }).click();
-    await page.getByText(`The config ${key} takes its next version with it.`).waitFor();
+    await page.getByRole('button', { name: 'Rotate secret' }).click();
+    await page.getByText(`The config ${key} gets a new version with this value.`).waitFor();
     expect(await got(key)).toEqual({ password: 'hunter3-hidden' });
-    // Nobody has changed the text that is being edited.
+    // The rotation did not change the text being edited.
     await page.getByText('Version 3 by').waitFor();
     expect(await page.getByText('Version 3 was published').count()).toBe(0);
     await page.getByText('No changes').waitFor();
@@ -80,7 +80,7 @@ describeConsole('secrets in the console', () => {
     expect(user.complaints).toEqual([]);
   });
 
-  it('shows what an environment lacks, and who names a secret without getting it', async () => {
+  it("shows an environment's missing secrets, and configs whose reference is not resolved", async () => {
     const { page } = user;
     const key = unique('old');
     await world.aConfig(project, await world.aSchema({}), key, { password: { $secret: 'db' } });
@@ -95,19 +95,19 @@ describeConsole('secrets in the console', () => {
     await dialog.getByLabel('Value', { exact: true }).fill('of base');
     expect(await user.hindrancesEverywhere()).toEqual([]);
     await dialog.getByRole('button', { name: 'Add secret' }).click();
-    const row = page.getByRole('row').filter({ hasText: 'not in production' });
-    await row.getByRole('button', { name: `Publish ${key} again` }).click();
+    const row = page.getByRole('row').filter({ hasText: 'missing in production' });
+    await row.getByRole('button', { name: `Republish ${key}` }).click();
     await row.getByRole('link', { name: key }).waitFor();
     expect(await got(key)).toEqual({ password: 'of base' });
 
     await page.getByRole('button', { name: 'Environment: base. Switch' }).click();
     await page.getByRole('menuitem', { name: 'production' }).click();
-    await page.getByRole('heading', { name: 'Missing here' }).waitFor();
+    await page.getByRole('heading', { name: 'Missing in this environment' }).waitFor();
     expect(await user.hindrancesEverywhere()).toEqual([]);
-    await page.getByRole('button', { name: 'Put its value: db' }).click();
+    await page.getByRole('button', { name: 'Create secret: db' }).click();
     await page.getByLabel('Value', { exact: true }).fill('of production');
     await page.getByRole('dialog').getByRole('button', { name: 'Add secret' }).click();
-    await page.getByRole('heading', { name: 'Missing here' }).waitFor({ state: 'detached' });
+    await page.getByRole('heading', { name: 'Missing in this environment' }).waitFor({ state: 'detached' });
     await world
       .asAdmin('post', `/v1/projects/${production.id}/promotions`)
       .send({ keys: [key] })

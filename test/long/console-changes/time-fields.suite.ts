@@ -34,52 +34,52 @@ describeConsole('the date and time fields', () => {
     await user.follow(`/projects/${project.id}/configs/app`);
     await field(page, 'port').fill('2');
     await button('Review').click();
-    await button('Choose times').click();
-    await page.getByRole('menuitem', { name: 'At a time…' }).click();
+    await button('Scheduling options').click();
+    await page.getByRole('menuitem', { name: 'Publish later…' }).click();
   };
 
-  it('do not publish while the start lacks AM or PM', async () => {
+  it('block scheduling while the publish time lacks AM or PM', async () => {
     await schedule();
-    await page.getByLabel('Take back at', { exact: true }).fill('2090-07-02T09:00');
+    await page.getByLabel('Expires at', { exact: true }).fill('2090-07-02T09:00');
     await type('Publish at', '0701');
     await page.keyboard.type('2090');
     await page.getByLabel('Publish at', { exact: true }).evaluate((input: { blur(): void }) => input.blur());
-    expect(await button('Publish then').isDisabled()).toBe(true);
+    expect(await button('Schedule').isDisabled()).toBe(true);
     await type('Publish at', '070120900900');
     await page.keyboard.press('Enter');
     await page.getByText('Correct or clear “Publish at”').waitFor();
-    expect(await button('Publish then').isDisabled()).toBe(true);
+    expect(await button('Schedule').isDisabled()).toBe(true);
     expect(await user.hindrancesEverywhere()).toEqual([]);
 
     await type('Publish at', '070120900900P');
-    await button('Publish then').click();
+    await button('Schedule').click();
     await page.getByRole('dialog').waitFor({ state: 'hidden' });
     expect(await requests()).toMatchObject([{ publishAt: '2090-07-01T19:00:00.000Z' }]);
   });
 
-  it('do not drop an end that has no time, or whose day does not exist', async () => {
+  it('block scheduling while the expiry has no time or an impossible date', async () => {
     await schedule();
     await page.getByLabel('Publish at', { exact: true }).fill('2090-01-01T09:00');
     for (const keys of ['07022090', '023020900900A']) {
-      await type('Take back at', keys);
-      expect(await button('Publish then').isDisabled()).toBe(true);
+      await type('Expires at', keys);
+      expect(await button('Schedule').isDisabled()).toBe(true);
     }
-    await button('Clear Take back at').click();
-    expect(await button('Publish then').isEnabled()).toBe(true);
+    await button('Clear Expires at').click();
+    expect(await button('Schedule').isEnabled()).toBe(true);
   });
 
-  it('name a time that the clocks skip or repeat', async () => {
+  it('explain a time that is skipped or repeated by a clock change', async () => {
     await schedule();
     await page.getByLabel('Publish at', { exact: true }).fill('2090-03-26T02:30');
-    expect(await button('Publish then').isDisabled()).toBe(true);
+    expect(await button('Schedule').isDisabled()).toBe(true);
     await page.getByLabel('Publish at', { exact: true }).fill('2090-10-29T02:30');
     expect(await page.getByRole('dialog').innerText()).toContain(
       '02:30 occurs twice on that day. The first is used (UTC+02:00)',
     );
-    expect(await button('Publish then').isEnabled()).toBe(true);
+    expect(await button('Schedule').isEnabled()).toBe(true);
   });
 
-  it('of a change request block saving while half-filled, and keep an untouched time exactly', async () => {
+  it('block saving a change request while half-filled, and keep an untouched time exactly', async () => {
     // The second 02:30 of that night, which a field cannot express.
     const publishAt = '2090-10-29T01:30:15.000Z';
     const items = [
@@ -90,7 +90,7 @@ describeConsole('the date and time fields', () => {
     await user.follow(`/requests/${body.id}`);
     await page.getByRole('main').getByText('Edit', { exact: true }).click();
     await field(page, 'port').waitFor();
-    await type('Take back at', '');
+    await type('Expires at', '');
     await page.keyboard.press('Backspace');
     expect(await button('Save').isDisabled()).toBe(true);
     await page.keyboard.type('11');
@@ -99,12 +99,12 @@ describeConsole('the date and time fields', () => {
     expect(await requests()).toMatchObject([{ publishAt, until: '2090-11-01T08:00:00.000Z' }]);
   });
 
-  it('of a comparison show no result for a half-filled or impossible time', async () => {
+  it('show no comparison for a half-filled or impossible time', async () => {
     const path = `/projects/${project.id}/compare?left=${project.id}&right=${project.id}`;
     const config = page.getByRole('main').getByText('app', { exact: true });
     await user.follow(path);
     await config.waitFor();
-    await type('Left as it was at', '');
+    await type('Left side as of', '');
     await page.keyboard.press('Backspace');
     expect(await page.getByRole('main').innerText()).toContain('Enter a complete, valid date and time');
     expect(await config.count()).toBe(0);
@@ -116,7 +116,7 @@ describeConsole('the date and time fields', () => {
     }
   });
 
-  it('of the audit log say that a half-filled or impossible time does not filter', async () => {
+  it('flag a half-filled or impossible time in the audit log, and do not filter by it', async () => {
     await user.follow(`/projects/${project.id}/audit`);
     for (const label of ['From', 'To']) {
       await type(label, '0701');

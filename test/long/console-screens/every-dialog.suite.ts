@@ -30,7 +30,7 @@ describeConsole('every dialog of the console', () => {
     ['Create project', () => '/', press('Create project')],
     ['Change the schema of', config, press('Change schema')],
     ['Promote', config, press('Promote')],
-    ['Bring back version 1', (ids) => `${config(ids)}?tab=history`, press('Bring back version 1')],
+    ['to version 1', (ids) => `${config(ids)}?tab=history`, press('Roll back to version 1')],
     ['Delete', config, press('Delete')],
     ['Undo', (ids) => `${inProject(ids)}/activity`, press(/^Undo /)],
     ['Replace in all projects', ({ key }) => `/search?q=${key}`, press('Replace')],
@@ -39,22 +39,22 @@ describeConsole('every dialog of the console', () => {
     ['Create environment', (ids) => `${inProject(ids)}/environments`, press('Create environment')],
     ['Promote to', (ids) => `${inProject(ids)}/environments`, press(/^Promote to/)],
     ['Add secret', (ids) => `${inProject(ids)}/secrets`, press('Add secret')],
-    ['New value for', (ids) => `${inProject(ids)}/secrets`, press(/^New value/)],
+    ['Rotate', (ids) => `${inProject(ids)}/secrets`, press(/^Rotate/)],
     ['Remove', (ids) => `${inProject(ids)}/members`, press(/^Remove /)],
-    ['Replace the key', (ids) => `${inProject(ids)}/api-key`, press('Replace the key')],
+    ['Rotate API key', (ids) => `${inProject(ids)}/api-key`, press('Rotate key')],
     ['Add webhook', (ids) => `${inProject(ids)}/webhooks`, press('Add webhook')],
-    ['Replace the secret?', webhook, press('Replace the secret')],
+    ['Rotate secret?', webhook, press('Rotate secret')],
     ['Delete', webhook, press('Delete')],
-    ['Who may change', ({ schemaId }) => `/schemas/${schemaId}`, press('Who may change it')],
+    ['Change the owner of', ({ schemaId }) => `/schemas/${schemaId}`, press('Change owner')],
     ['Create user', () => '/users', press('Create user')],
     ['Delete', () => '/users', press(/^Delete /)],
     ['Create token', () => '/account', press('Create token')],
     ['Revoke', () => '/account', press(/^Revoke /)],
     ['Sign out everywhere', () => '/account', press('Sign out everywhere')],
-    ['Keys', () => '/cluster', (page) => page.keyboard.press('?')],
+    ['Keyboard shortcuts', () => '/cluster', (page) => page.keyboard.press('?')],
   ];
 
-  it.each(dialogs)('%s: hinders nobody, and Escape leads back', async (title, path, open) => {
+  it.each(dialogs)('%s: is accessible and closes on Escape', async (title, path, open) => {
     const { page } = user;
     await user.follow(path(planted));
     await page.getByRole('main').getByRole('heading', { level: 1 }).waitFor();
@@ -68,13 +68,13 @@ describeConsole('every dialog of the console', () => {
     expect(user.complaints).toEqual([]);
   });
 
-  it('what is shown only once stays until somebody says that they have it', async () => {
+  it('keeps a one-time API key visible until the user confirms copying it', async () => {
     const { page } = user;
     await user.open('/');
     await press('Create project')(page);
     await page.getByLabel('Name', { exact: true }).fill(`a project of ${planted.key}`);
     await page.getByRole('dialog').getByRole('button', { name: 'Create project' }).click();
-    const apiKey = page.getByRole('dialog', { name: 'The API key of the project' });
+    const apiKey = page.getByRole('dialog', { name: 'API key for the new project' });
     await apiKey.getByText(/^cfg_[\w-]{43}$/).waitFor();
     expect(await user.hindrancesEverywhere()).toEqual([]);
     await page.keyboard.press('Escape');
@@ -82,7 +82,7 @@ describeConsole('every dialog of the console', () => {
     await page.getByText('No configs yet').waitFor();
   });
 
-  it('the menus and the search hinder nobody', async () => {
+  it('has accessible menus and search', async () => {
     const { page } = user;
     await user.open(config(planted));
     for (const name of [/^Project: /, /^Environment: /, 'Your account']) {
@@ -99,14 +99,14 @@ describeConsole('every dialog of the console', () => {
     expect(await page.locator(plantedElement).count()).toBe(0);
   });
 
-  it('a login that ends hinders nobody', async () => {
+  it('has an accessible session-expired dialog', async () => {
     const { page } = user;
     await page.clock.install();
     await user.open('/cluster');
-    await page.getByText('in touch').first().waitFor();
+    await page.getByText('healthy').first().waitFor();
     await user.context.clearCookies();
     await page.clock.fastForward(accessTokenMs);
-    await page.getByRole('dialog', { name: 'Your login has ended' }).waitFor();
+    await page.getByRole('dialog', { name: 'Your session has expired' }).waitFor();
     expect(await user.hindrancesEverywhere()).toEqual([]);
   });
 });

@@ -16,7 +16,7 @@ describeConsole('every screen of the console', () => {
     planted = await plantMarkup(world);
   });
 
-  /** With a text that stands there when it is complete: what somebody wrote, where the screen shows any. */
+  /** Each screen with a text that appears once it has loaded: user-provided text, if it shows any. */
   const screens: readonly (readonly [name: string, path: (ids: PlantedTexts) => string, sign: string])[] = [
     ['projects', () => '/', markup],
     ['configs', ({ projectId }) => `/projects/${projectId}/configs`, markup],
@@ -25,47 +25,55 @@ describeConsole('every screen of the console', () => {
     ['its history', ({ projectId, key }) => `/projects/${projectId}/configs/${key}?tab=history`, markup],
     ['two versions', ({ projectId, key }) => `/projects/${projectId}/configs/${key}?tab=history&from=1&to=2`, markup],
     ['its services', ({ projectId, key }) => `/projects/${projectId}/configs/${key}?tab=used-by`, markup],
-    ['a new config', ({ projectId }) => `/projects/${projectId}/new-config`, 'Services ask for it by this name'],
+    [
+      'a new config',
+      ({ projectId }) => `/projects/${projectId}/new-config`,
+      'The name that services use to read the config',
+    ],
     ['activity', ({ projectId }) => `/projects/${projectId}/activity`, markup],
     ['all activity', () => '/activity', markup],
     ['a comparison', ({ projectId }) => `/projects/${projectId}/compare`, markup],
     ['a search', ({ key }) => `/search?q=${key}`, 'Secrets are not searched'],
-    ['changes', ({ projectId }) => `/projects/${projectId}/changes`, markup],
-    ['requests', ({ projectId }) => `/projects/${projectId}/requests`, markup],
-    ['a request', ({ projectId, requestId }) => `/projects/${projectId}/requests/${requestId}`, markup],
-    ['a request that is edited', ({ requestId }) => `/requests/${requestId}?edit=true`, markup],
-    ['all requests', () => '/requests', markup],
-    ['protection', ({ projectId }) => `/projects/${projectId}/protection`, 'Who has to approve a change?'],
-    ['environments', ({ projectId }) => `/projects/${projectId}/environments`, 'of its own'],
+    ['drafts', ({ projectId }) => `/projects/${projectId}/changes`, markup],
+    ['change requests', ({ projectId }) => `/projects/${projectId}/requests`, markup],
+    ['a change request', ({ projectId, requestId }) => `/projects/${projectId}/requests/${requestId}`, markup],
+    ['a change request being edited', ({ requestId }) => `/requests/${requestId}?edit=true`, markup],
+    ['all change requests', () => '/requests', markup],
+    ['protection', ({ projectId }) => `/projects/${projectId}/protection`, 'Required approvals'],
+    ['environments', ({ projectId }) => `/projects/${projectId}/environments`, 'override:'],
     ['configs of an environment', ({ environmentId }) => `/projects/${environmentId}/configs`, markup],
     ['secrets', ({ projectId }) => `/projects/${projectId}/secrets`, 'planted-secret'],
-    ['secrets of an environment', ({ environmentId }) => `/projects/${environmentId}/secrets`, 'Missing here'],
+    [
+      'secrets of an environment',
+      ({ environmentId }) => `/projects/${environmentId}/secrets`,
+      'Missing in this environment',
+    ],
     ['members', ({ projectId }) => `/projects/${projectId}/members`, '<b data-planted>'],
-    ['API key', ({ projectId }) => `/projects/${projectId}/api-key`, 'Replace the key'],
+    ['API key', ({ projectId }) => `/projects/${projectId}/api-key`, 'Rotate key'],
     ['webhooks', ({ projectId }) => `/projects/${projectId}/webhooks`, markup],
-    ['a webhook', ({ projectId, webhookId }) => `/projects/${projectId}/webhooks/${webhookId}`, 'Nothing was sent yet'],
-    ['audit', ({ projectId }) => `/projects/${projectId}/audit`, markup],
+    ['a webhook', ({ projectId, webhookId }) => `/projects/${projectId}/webhooks/${webhookId}`, 'No deliveries yet'],
+    ['the audit log', ({ projectId }) => `/projects/${projectId}/audit`, markup],
     ['schemas', () => '/schemas', markup],
     ['a schema', ({ schemaId }) => `/schemas/${schemaId}`, markup],
-    ['a new schema', () => '/new-schema', 'Where the service listens'],
+    ['a new schema', () => '/new-schema', 'The port that the service listens on'],
     ['users', () => '/users', markup],
-    ['system audit', () => '/audit', markup],
-    ['cluster', () => '/cluster', 'in touch'],
-    ['my logins', () => '/account', markup],
+    ['the system audit log', () => '/audit', markup],
+    ['cluster', () => '/cluster', 'healthy'],
+    ['sessions and tokens', () => '/account', markup],
     ['`cg login`', () => `/cg?machine=${encodeURIComponent(markup)}`, markup],
-    ['the tab of a login', () => '/signed-in', 'Go on in the tab'],
-    ['no such page', () => '/nowhere', 'There is no such page'],
+    ['the sign-in tab', () => '/signed-in', 'You can close this tab'],
+    ['an unknown page', () => '/nowhere', 'Page not found'],
   ];
 
-  it('signing in: hinders nobody, and fits a phone', async () => {
+  it('sign-in: is accessible and fits a phone', async () => {
     const stranger = await ConsoleUser.with(browser, world.url);
     await stranger.open('/');
-    await stranger.page.getByLabel('E-mail').waitFor();
+    await stranger.page.getByLabel('Email').waitFor();
     expect(await stranger.hindrancesEverywhere()).toEqual([]);
     await stranger.close();
   });
 
-  it.each(screens)('%s: hinders nobody, fits a phone, and shows texts as they were written', async (_, path, sign) => {
+  it.each(screens)('%s: is accessible, fits a phone, and escapes user-provided text', async (_, path, sign) => {
     const { page } = user;
     await user.open(path(planted));
     await page.getByRole('main').getByText(sign).first().waitFor();

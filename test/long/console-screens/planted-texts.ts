@@ -1,7 +1,7 @@
 import type { TestProject, World } from '../../support/world';
 import { unique } from '../../support/world';
 
-/** An element that no page of the console has. */
+/** An element that exists only if the console renders user-provided text as HTML. */
 export const plantedElement = '[data-planted]';
 export const markup = '<b data-planted>x</b>';
 
@@ -15,7 +15,7 @@ export interface PlantedTexts {
   readonly key: string;
 }
 
-/** Markup in every text that people and programs can write, and one place to see each of them. */
+/** Puts markup into every text that users and services can write, and returns the IDs of the screens that show them. */
 export async function plantMarkup(world: World): Promise<PlantedTexts> {
   const text = unique(markup);
   const send = async <Made = { id: string }>(path: string, body: object, status = 201): Promise<Made> =>
@@ -56,7 +56,7 @@ export async function plantMarkup(world: World): Promise<PlantedTexts> {
 
   await plantMember(world, project.id, text);
   await send(`/v1/users/${world.admin.userId}/tokens`, { name: text, expiresInDays: 7 });
-  // Nothing happens in this test that it would be told of.
+  // This test triggers no event that the webhook subscribes to.
   const hook = { url: `https://127.0.0.1/${text}?${text}`, description: text, events: ['webhook.disabled'] };
   const webhook = await send<{ id: string; url: string }>(`${own}/webhooks`, hook);
   await world
@@ -70,7 +70,7 @@ export async function plantMarkup(world: World): Promise<PlantedTexts> {
   };
 }
 
-/** An address may have anything in quotation marks. The checks of answers in tests know none of those, so they are left out. */
+/** A quoted email address can contain anything. The tests' response validation rejects such addresses, so bypass it. */
 async function plantMember({ url, admin }: World, projectId: string, name: string): Promise<void> {
   const send = async (path: string, body: object): Promise<{ readonly id: string }> => {
     const headers = { 'Content-Type': 'application/json', Authorization: `Bearer ${admin.accessToken}` };

@@ -8,10 +8,10 @@ import { describeConsole, inConsole } from '../../support/console-suite';
 import { DocumentationPage } from '../../support/documentation-page';
 import type { World } from '../../support/world';
 
-/** Serves the node below this path, as `location /settings/ { proxy_pass http://node/; }` does. */
+/** The proxy serves the node under this prefix, like `location /settings/ { proxy_pass http://node/; }`. */
 const prefix = '/settings';
 
-describeConsole('the console below a path of a proxy', () => {
+describeConsole('the console behind a proxy with a path prefix', () => {
   let world: World;
   let browser: Browser;
   let proxy: Server;
@@ -39,7 +39,7 @@ describeConsole('the console below a path of a proxy', () => {
     proxy.close();
   });
 
-  it('finds its files, its node and its own screens there, and stays signed in after a reload', async () => {
+  it('resolves its assets, API and routes under the prefix, and stays signed in after a reload', async () => {
     const project = await world.aProject();
     const { key } = await world.aConfig(project, await world.aSchema(), undefined, { port: 8080 });
     const somebody = await ConsoleUser.with(browser, url);
@@ -56,13 +56,13 @@ describeConsole('the console below a path of a proxy', () => {
     await page.getByText(`curl ${url}/v1/read`).waitFor();
     await page.getByRole('button', { name: 'Your account' }).click();
     await page.getByRole('menuitem', { name: 'Sign out' }).click();
-    await page.getByLabel('E-mail').waitFor();
+    await page.getByLabel('Email').waitFor();
     expect(new URL(page.url()).pathname).toBe(`${prefix}/console/`);
     expect(somebody.complaints).toEqual([]);
     await somebody.close();
   });
 
-  it('has the page of the API there too, which sends its requests to the node', async () => {
+  it('serves API documentation that sends its requests under the prefix', async () => {
     const docs = await DocumentationPage.open(`${url}/docs/`);
     const { email, password } = world.admin;
     expect(await docs.execute('login', { edit: () => ({ email, password }) })).toMatchObject({ status: '200' });

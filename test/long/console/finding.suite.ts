@@ -6,7 +6,7 @@ import { WebhookReceiver } from '../../support/webhook-receiver';
 import type { TestProject, World } from '../../support/world';
 import { unique } from '../../support/world';
 
-describeConsole('finding one’s way in the console', () => {
+describeConsole('navigating the console', () => {
   let world: World;
   let user: ConsoleUser;
   let project: TestProject;
@@ -20,7 +20,7 @@ describeConsole('finding one’s way in the console', () => {
     project = await world.aProject();
   });
 
-  it('finds a config, a project, a schema, a user and a screen by Ctrl+K alone', async () => {
+  it('finds a config, a project, a schema, a user and a screen with Ctrl+K', async () => {
     const { page } = user;
     const name = unique('sought');
     const schema = await world.aSchema(true, `${name} rules`);
@@ -33,10 +33,10 @@ describeConsole('finding one’s way in the console', () => {
       await page.keyboard.press('Control+k');
       await page.keyboard.type(words);
       const found = page.getByRole('option', { name: choice, exact: true });
-      // The config is the first of the list, whatever comes first: until then another one is.
+      // Wait for the config: it sorts first, so the list shifts when it arrives.
       if (words === name) await page.getByRole('option', { name: `${name} ${project.name}`, exact: true }).waitFor();
       await found.waitFor();
-      // Down to it, as somebody without a mouse would go.
+      // Move down to it with the keyboard.
       while ((await found.getAttribute('aria-selected')) !== 'true') await page.keyboard.press('ArrowDown');
       await page.keyboard.press('Enter');
       await page.getByRole('heading', { level: 1, name: heading, exact: true }).waitFor();
@@ -49,7 +49,7 @@ describeConsole('finding one’s way in the console', () => {
     await goTo('clus', 'Cluster', 'Cluster');
   });
 
-  it('asks in the form of a new config for the numbers that only people know, and proposes what the schema names', async () => {
+  it("leaves numbers without a suggested value blank in a new config, and prefills the schema's examples", async () => {
     const { page } = user;
     const name = unique('asking');
     const number = { type: 'integer', minimum: 1 };
@@ -59,14 +59,14 @@ describeConsole('finding one’s way in the console', () => {
     await field(page, 'Key').fill('new');
     await page.getByRole('combobox', { name: 'Schema' }).fill(name);
     await page.getByRole('option', { name }).click();
-    await page.getByText('It needs a value for "port"').waitFor();
+    await page.getByText('The value is missing the required field "port"').waitFor();
     expect([await field(page, 'Port').inputValue(), await field(page, 'pool').inputValue()]).toEqual(['', '5']);
-    // Letter by letter: the field stays the same when its value comes into the text.
+    // Type key by key: the input must survive its value being added to the text.
     await field(page, 'Port').focus();
     await page.keyboard.type('8080');
     await page.getByRole('button', { name: 'Add timeout' }).click();
     await page.keyboard.type('30');
-    // Right after the last key, before the node has checked it. Nobody waits for that.
+    // Click right after the last keystroke, before validation finishes, as real users do.
     await page.getByRole('main').getByRole('button', { name: 'Create config' }).click({ force: true });
     await page.getByRole('heading', { level: 1, name: 'new' }).waitFor();
     const { body } = await world.asAdmin('get', `/v1/projects/${project.id}/configs/new`).expect(200);
@@ -74,7 +74,7 @@ describeConsole('finding one’s way in the console', () => {
     expect(user.complaints).toEqual([]);
   });
 
-  it('creates a config although the messages above the button go while the mouse is on it', async () => {
+  it('creates a config even if the errors above the button disappear while it is hovered', async () => {
     const { page } = user;
     const name = unique('moving');
     const properties = { host: { type: 'string', minLength: 3 }, path: { type: 'string', minLength: 3 } };
@@ -84,7 +84,7 @@ describeConsole('finding one’s way in the console', () => {
     await page.getByRole('combobox', { name: 'Schema' }).fill(name);
     await page.getByRole('option', { name }).click();
     const messages = page.getByText('must have at least 3 characters, has 0', { exact: true });
-    await eventually('both fields lack something', async () => (await messages.count()) === 2 || undefined);
+    await eventually('both fields show an error', async () => (await messages.count()) === 2 || undefined);
     let answer = (): void => undefined;
     const isAimed = new Promise<void>((resolve) => (answer = resolve));
     await page.route('**/validate', async (route) => {
@@ -95,14 +95,14 @@ describeConsole('finding one’s way in the console', () => {
     await field(page, 'path').fill('/pay');
     await page.getByRole('main').getByRole('button', { name: 'Create config' }).hover({ force: true });
     answer();
-    await eventually('the messages are gone', async () => (await messages.count()) === 0 || undefined);
+    await eventually('the errors are gone', async () => (await messages.count()) === 0 || undefined);
     await page.mouse.down();
     await page.mouse.up();
     await page.getByRole('heading', { level: 1, name }).waitFor();
     await page.unrouteAll({ behavior: 'wait' });
   });
 
-  it('keeps every letter of a filter that is typed fast, and has it in the address', async () => {
+  it('keeps every character of a quickly typed filter, and puts it in the URL', async () => {
     const { page } = user;
     const schema = await world.aSchema();
     for (const key of ['checkout.limits', 'checkout.texts', 'search']) await world.aConfig(project, schema, key);
@@ -120,7 +120,7 @@ describeConsole('finding one’s way in the console', () => {
     await page.getByRole('link', { name: 'checkout.texts' }).waitFor();
   });
 
-  it('leads from a config back to the list, and closes the navigation of a tablet by a tap beside it', async () => {
+  it("links from a config back to the list, and closes a tablet's navigation on an outside tap", async () => {
     const { page } = user;
     await world.aConfig(project, await world.aSchema(), 'back');
     await user.open(`/projects/${project.id}/configs/back`);
@@ -129,14 +129,14 @@ describeConsole('finding one’s way in the console', () => {
     await page.setViewportSize({ width: 820, height: 1180 });
     const navigation = page.getByRole('navigation');
     await navigation.waitFor({ state: 'hidden' });
-    await page.getByRole('button', { name: 'Open the menu' }).click();
+    await page.getByRole('button', { name: 'Open menu' }).click();
     await navigation.waitFor();
     await page.mouse.click(800, 600);
     await navigation.waitFor({ state: 'hidden' });
     await page.setViewportSize({ width: 1280, height: 900 });
   });
 
-  it('shows every member of a large project, and who changed a config among them', async () => {
+  it('shows every member of a large project', async () => {
     const { page } = user;
     const people = 205;
     const made = await Promise.all(
@@ -154,7 +154,7 @@ describeConsole('finding one’s way in the console', () => {
     expect(await rows.count()).toBe(people + 1);
   });
 
-  it('tells in the list of projects what was changed last in each, and by whom', async () => {
+  it("shows each project's last change and its author in the project list", async () => {
     const { page } = user;
     const key = unique('latest');
     await world.aConfig(project, await world.aSchema(), key);
@@ -163,38 +163,38 @@ describeConsole('finding one’s way in the console', () => {
     expect(user.complaints).toEqual([]);
   });
 
-  it('says what is wrong where a list cannot be read, and reads it when asked again', async () => {
+  it('shows an error when a list fails to load, and loads it on retry', async () => {
     const { page } = user;
-    const body = '{"code":"internal-error","title":"The list is not at hand"}';
+    const body = '{"code":"internal-error","title":"The list is unavailable"}';
     const refusal = { status: 500, contentType: 'application/problem+json', body };
     const lists = [
       [`/projects/${project.id}/webhooks`, /\/webhooks\?/, 'No webhooks yet'],
       [`/projects/${project.id}/configs`, /\/configs\?/, 'No configs yet'],
-      [`/projects/${project.id}/members`, /\/roles\?/, 'Nobody has a role here yet'],
+      [`/projects/${project.id}/members`, /\/roles\?/, 'No members yet'],
     ] as const;
     for (const [path, requests, content] of lists) {
       await page.route(requests, (route) => route.fulfill(refusal));
       await user.open(path);
-      await page.getByText('The list is not at hand').waitFor();
+      await page.getByText('The list is unavailable').waitFor();
       await page.unroute(requests);
-      // The page may have asked again by itself, and then there is no such button.
+      // The page may already have retried on its own, in which case the button is gone.
       const again = page.getByRole('button', { name: 'Try again' }).or(page.getByText(content));
       await again.click({ force: true });
       await page.getByText(content).waitFor();
     }
   });
 
-  it('adds a webhook, sends it a test, and shows the answer', async () => {
+  it('adds a webhook, sends a test event, and shows the response', async () => {
     const { page } = user;
     const receiver = await WebhookReceiver.start();
     try {
       await user.open(`/projects/${project.id}/webhooks`);
       await page.getByRole('button', { name: 'Add webhook' }).click();
-      await page.getByLabel('Address').fill(receiver.url);
+      await page.getByLabel('Payload URL').fill(receiver.url);
       await page.getByRole('dialog').getByRole('button', { name: 'Add webhook' }).click();
       await page.getByRole('button', { name: 'I have copied the secret' }).click();
       await page.getByRole('link', { name: receiver.url }).click();
-      await page.getByRole('button', { name: 'Send a test' }).click();
+      await page.getByRole('button', { name: 'Send test event' }).click();
       await page.getByRole('cell', { name: 'delivered', exact: true }).waitFor();
       expect(receiver.received.map(({ event }) => event.type)).toEqual(['webhook.test']);
     } finally {
@@ -202,7 +202,7 @@ describeConsole('finding one’s way in the console', () => {
     }
   });
 
-  it('moves a config to another schema together with the values that it needs, and back', async () => {
+  it("changes a config's schema together with its values, and rolls that back", async () => {
     const { page } = user;
     const key = unique('config');
     const first = await world.aSchema();
@@ -221,35 +221,35 @@ describeConsole('finding one’s way in the console', () => {
     await page.getByRole('button', { name: 'Back', exact: true }).click();
     await page.getByRole('textbox', { name: 'port', exact: true }).fill('80');
     await choose();
-    await page.getByText('What you have edited is published with it').waitFor();
-    await page.getByText('The values are valid by this schema').waitFor();
+    await page.getByText('Your draft will be published with it').waitFor();
+    await page.getByText('The values match this schema').waitFor();
     await page.getByRole('dialog').getByRole('button', { name: 'Publish' }).click();
     await page.getByText('Version 2 published').waitFor();
     const { body } = await world.asAdmin('get', `/v1/projects/${project.id}/configs/${key}`).expect(200);
     expect(body).toMatchObject({ schemaId, content: { port: 80 }, version: 2 });
-    const isBack = page.getByText('as it was in version 1').waitFor();
+    const isBack = page.getByText('rolled back to version 1').waitFor();
     await page.getByRole('button', { name: 'Undo version 2' }).click();
     await isBack;
     expect((await world.asAdmin('get', `/v1/projects/${project.id}/configs/${key}`).expect(200)).body).toMatchObject({
       ...{ schemaId: first.id, content: { port: 8080 }, version: 3 },
     });
 
-    // What is being edited stays, whatever comes back.
+    // The draft survives the rollback.
     await page.getByRole('textbox', { name: 'port', exact: true }).fill('8081');
     await page.getByRole('tab', { name: 'History' }).click();
     await page.getByText(`schema: ${name} (version 1) → ${first.name} (version 1)`).waitFor();
-    await page.getByRole('button', { name: 'Bring back version 2' }).click();
+    await page.getByRole('button', { name: 'Roll back to version 2' }).click();
     const dialog = page.getByRole('dialog');
     await dialog.getByText(`schema: ${first.name} (version 1) → ${name} (version 1)`).waitFor();
     await dialog.getByRole('button', { name: 'Publish' }).click();
-    await page.getByText('brought back version 2').waitFor();
+    await page.getByText('rolled back to version 2').waitFor();
     await page.getByText('Version 4 was published').waitFor();
     await page.getByRole('tab', { name: 'Form' }).click();
     expect(await page.getByRole('textbox', { name: 'Port', exact: true }).inputValue()).toBe('8081');
     expect(user.complaints).toEqual([]);
   });
 
-  it('tells in the audit trail who did what where, by names, and only what one asks for', async () => {
+  it('shows audit records with names, and filters them', async () => {
     const { page } = user;
     const key = unique('audited');
     await world.aConfig(project, await world.aSchema(), key);
@@ -258,7 +258,7 @@ describeConsole('finding one’s way in the console', () => {
     await world.asAdmin('post', `/v1/projects/${staging.id}/promotions`).send({}).expect(200);
     await user.open('/audit');
     await page.getByText(`grant the role viewer to user ${member.email}`).waitFor();
-    await page.getByRole('combobox', { name: 'What' }).click();
+    await page.getByRole('combobox', { name: 'Category' }).click();
     await page.getByRole('option', { name: 'Configs' }).click();
     await page.getByRole('combobox', { name: 'Project' }).fill(project.name);
     await page.getByRole('option', { name: project.name, exact: true }).click();
@@ -267,20 +267,20 @@ describeConsole('finding one’s way in the console', () => {
     await page.reload();
     const record = page.getByRole('row').filter({ hasText: `create config ${key}` });
     await record.getByRole('link', { name: project.name }).waitFor();
-    await page.getByRole('combobox', { name: 'What' }).click();
-    await page.getByRole('option', { name: 'Changes published together' }).click();
+    await page.getByRole('combobox', { name: 'Category' }).click();
+    await page.getByRole('option', { name: 'Changesets' }).click();
     await page.getByRole('row', { name: /Apply changeset.* staging/ }).waitFor();
-    await page.getByRole('combobox', { name: 'What' }).click();
+    await page.getByRole('combobox', { name: 'Category' }).click();
     await page.getByRole('option', { name: 'Configs' }).click();
-    await page.getByLabel('Who').fill(member.email);
-    await page.getByText('Nothing matches').waitFor();
-    await page.getByLabel('Who').fill(world.admin.email);
+    await page.getByLabel('Actor').fill(member.email);
+    await page.getByText('No matching records').waitFor();
+    await page.getByLabel('Actor').fill(world.admin.email);
     await record.waitFor();
     await page.getByLabel('From', { exact: true }).fill('2099-01-31T22:30');
-    await page.getByText('Nothing matches').waitFor();
+    await page.getByText('No matching records').waitFor();
     await page.waitForURL('**from=2099-01-31T22**');
     await page.getByLabel('From', { exact: true }).fill('');
-    await record.getByRole('button', { name: 'Show the values' }).click();
+    await record.getByRole('button', { name: 'Show changes' }).click();
     await page.getByText('the whole value new: {"port":8080}').waitFor();
     await record.getByRole('link', { name: key }).click();
     await page.getByRole('heading', { level: 1, name: key }).waitFor();

@@ -5,7 +5,7 @@ import { sharedWorld } from '../../support/one-node';
 import type { Session, World } from '../../support/world';
 import { unique } from '../../support/world';
 
-/** More than any screen has places to go to. */
+/** More than the number of tab stops on any screen. */
 const mostPresses = 80;
 
 describeConsole('the console without a mouse', () => {
@@ -21,17 +21,17 @@ describeConsole('the console without a mouse', () => {
   });
   afterEach(() => user.close());
 
-  /** Goes on with Tab until it is there. */
+  /** Presses Tab until the target has the focus. */
   async function reach(target: Locator): Promise<void> {
     const { page } = user;
     await target.waitFor();
     const isThere = async (): Promise<boolean> => (await target.and(page.locator(':focus')).count()) > 0;
     for (let presses = 0; !(await isThere()); presses++) {
-      if (presses === mostPresses) throw new Error(`Tab does not lead to ${String(target)}`);
+      if (presses === mostPresses) throw new Error(`Tab never reaches ${String(target)}`);
       await page.keyboard.press('Tab');
     }
   }
-  /** The projects and environments in which somebody has a role, and which. */
+  /** A user's roles in projects and environments. */
   const placesOf = async (member: Session): Promise<readonly string[]> => {
     const { body } = await world.as(member, 'get', '/v1/projects?include=environments').expect(200);
     return (body as { items: readonly { name: string; environment: string | null; myRole: string }[] }).items
@@ -49,14 +49,14 @@ describeConsole('the console without a mouse', () => {
     await user.page.keyboard.press('Enter');
   };
 
-  it('makes a project, its first config and an environment, and gives somebody a role', async () => {
+  it('creates a project, a config and an environment, and adds a member', async () => {
     const { page } = user;
     const member = await world.aUser();
     const { email } = member;
     const [name, key] = [unique('by-keyboard'), unique('first')];
     await world.aSchema({ type: 'object', properties: { port: { type: 'integer', title: 'Port' } } }, `${name} rules`);
     await user.open('/');
-    await typeInto('E-mail', world.admin.email);
+    await typeInto('Email', world.admin.email);
     await typeInto('Password', world.admin.password);
     await page.keyboard.press('Enter');
 
@@ -83,7 +83,7 @@ describeConsole('the console without a mouse', () => {
     await page.getByRole('dialog').waitFor();
     await typeInto('Name', 'staging');
     await page.keyboard.press('Enter');
-    await page.getByRole('dialog', { name: 'The API key of staging' }).waitFor();
+    await page.getByRole('dialog', { name: 'API key for staging' }).waitFor();
     await press(button('I have copied the key'));
     await press(button('Promote to staging'));
     await reach(page.getByRole('dialog').getByRole('checkbox', { name: key }));
@@ -96,15 +96,16 @@ describeConsole('the console without a mouse', () => {
     await page.keyboard.press('Enter');
     await page.getByRole('cell', { name: email, exact: true }).waitFor();
     expect(await placesOf(member)).toEqual([`viewer in ${name}`]);
-    // What is removed takes its button with it: the next Tab goes on in the content, and not at the top of the page.
+    // The button disappears with its row, so the next Tab must continue in the content rather than at the top of the
+    // page.
     await press(button(`Remove ${email}`));
     await press(page.getByRole('dialog').getByRole('button', { name: 'Remove', exact: true }));
-    await page.getByText('Nobody has a role here yet').waitFor();
+    await page.getByText('No members yet').waitFor();
     expect(await page.locator('main:focus').count()).toBe(1);
     expect(user.complaints).toEqual([]);
   });
 
-  it('decides what stays of a config that somebody else has changed too, and publishes it', async () => {
+  it('resolves a merge conflict and publishes', async () => {
     const { page } = user;
     const project = await world.aProject();
     const whole = { type: 'integer' };
@@ -134,7 +135,7 @@ describeConsole('the console without a mouse', () => {
     expect(user.complaints).toEqual([]);
   });
 
-  it('changes a schema, and gets from its text to the configs that it would break', async () => {
+  it('edits a schema, and tabs from the editor to the configs it would break', async () => {
     const { page } = user;
     const name = unique('limited');
     const rules = (maximum: number) => ({ type: 'object', properties: { port: { type: 'integer', maximum } } });
@@ -143,7 +144,7 @@ describeConsole('the console without a mouse', () => {
     await user.signIn(world.admin, `/schemas/${schema.id}?tab=json`);
     const limitTo = async (maximum: string): Promise<void> => {
       await reach(page.getByRole('textbox', { name: `Schema ${name}`, exact: true }));
-      // The number ends the fourth line from below.
+      // The number is at the end of the fourth line from the bottom.
       for (const each of ['Control+End', 'ArrowUp', 'ArrowUp', 'ArrowUp', 'End', 'Control+Backspace'])
         await page.keyboard.press(each);
       await page.keyboard.type(maximum);
@@ -152,9 +153,9 @@ describeConsole('the console without a mouse', () => {
     await limitTo('80');
     await reach(page.getByRole('status').getByRole('link', { name: key }));
     await limitTo('8080');
-    await page.getByText('The config that uses it stays valid').waitFor();
+    await page.getByText('The config that uses this schema stays valid').waitFor();
     await press(page.getByRole('button', { name: 'Publish', exact: true, disabled: false }));
-    await page.getByText('Version 2 of the schema published').waitFor();
+    await page.getByText('Published version 2 of the schema').waitFor();
     const { body } = await world.asAdmin('get', `/v1/schemas/${schema.id}`).expect(200);
     expect(body).toMatchObject({ version: 2, content: rules(8080) });
     expect(user.complaints).toEqual([]);

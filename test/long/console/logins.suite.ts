@@ -3,7 +3,7 @@ import { ConsoleUser, field } from '../../support/console-page';
 import { describeConsole, inConsole } from '../../support/console-suite';
 import type { Session, TestProject, World } from '../../support/world';
 
-describeConsole('the login of a browser with several tabs', () => {
+describeConsole('a browser session with several tabs', () => {
   let world: World;
   let browser: Browser;
   let somebody: ConsoleUser;
@@ -35,7 +35,7 @@ describeConsole('the login of a browser with several tabs', () => {
     await page.getByRole('menuitem', { name: 'Sign out' }).click();
   };
   const signIn = async (page: Page, { email, password }: Session): Promise<void> => {
-    await page.getByLabel('E-mail').fill(email);
+    await page.getByLabel('Email').fill(email);
     await page.getByLabel('Password', { exact: true }).fill(password);
     await page.getByRole('button', { name: 'Sign in' }).click();
   };
@@ -44,19 +44,19 @@ describeConsole('the login of a browser with several tabs', () => {
     return (await world.as({ accessToken: token }, 'put', `/v1${path}`).send(change)).status;
   };
 
-  it('ends in all of them at once, with its access tokens, and keeps what was typed for the same person', async () => {
+  it('ends in all tabs immediately, revokes its access tokens, and keeps drafts for the same user', async () => {
     await signOut();
-    await other.getByText('You have signed out in another tab').waitFor();
+    await other.getByText('You signed out in another tab').waitFor();
     expect(await field(other, 'port').count()).toBe(0);
     expect(await publishWith(accessToken)).toBe(401);
     await signIn(other, member);
     await other.getByText('1 change', { exact: true }).waitFor();
     expect(await field(other, 'port').inputValue()).toBe('9090');
-    // The first tab is signed in by that too.
+    // That signs in the first tab too.
     await somebody.page.getByRole('button', { name: 'Your account' }).waitFor();
   });
 
-  it('lets no tab go on as the one before when somebody else signs in', async () => {
+  it('switches every tab when a different user signs in', async () => {
     const next = await world.aMember(project, 'viewer');
     await signOut();
     await signIn(somebody.page, next);
@@ -67,7 +67,7 @@ describeConsole('the login of a browser with several tabs', () => {
     );
   });
 
-  it('ends the login whose cookie it replaces', async () => {
+  it('revokes the session whose cookie it replaces', async () => {
     const { email, password } = world.admin;
     const begin = (cookie: string) =>
       fetch(`${world.url}/console/session`, {

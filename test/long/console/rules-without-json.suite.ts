@@ -7,7 +7,7 @@ import { unique } from '../../support/world';
 
 const rulesOfPort = { type: 'object', properties: { port: { type: 'integer' } } };
 
-describeConsole('people who write no JSON', () => {
+describeConsole('users who do not write JSON', () => {
   let world: World;
   let browser: Browser;
   let project: TestProject;
@@ -21,7 +21,7 @@ describeConsole('people who write no JSON', () => {
   const press = (page: Page, name: string) =>
     page.getByRole('main').getByRole('button', { name, exact: true, disabled: false }).click();
 
-  describe.each([1400, 390])('on a screen of %i pixels', (width) => {
+  describe.each([1400, 390])('on a screen %i pixels wide', (width) => {
     let user: ConsoleUser;
     let page: Page;
     beforeAll(async () => {
@@ -31,14 +31,14 @@ describeConsole('people who write no JSON', () => {
     });
     afterAll(() => user?.close());
 
-    it('make rules for a config that has none, and publish both at once', async () => {
+    it('can generate a schema for a config and publish both together', async () => {
       const values = { host: 'shop.example.com', retries: 3 };
       const { key } = await world.aConfig(project, await world.aSchema(true), unique('stock'), values);
       await user.open(`/projects/${project.id}/configs/${key}`);
-      await press(page, 'Make rules from these values');
+      await press(page, 'Generate schema from values');
       await page.getByRole('checkbox', { name: 'host is required' }).uncheck();
       expect(await user.hindrancesEverywhere()).toEqual([]);
-      await press(page, 'Publish with these rules');
+      await press(page, 'Publish with this schema');
       await page.getByText('Version 2 published').waitFor();
       const { schemaId, schemaName, content } = await stored(key);
       expect({ schemaName, content }).toEqual({ schemaName: key, content: values });
@@ -52,7 +52,7 @@ describeConsole('people who write no JSON', () => {
     });
   });
 
-  it('change and delete the schemas of projects that they administer, and look at the others', async () => {
+  it('can edit and delete the schemas of projects they administer, and view the others', async () => {
     const ada = await world.aMember(project, 'admin');
     const make = (name: string, owner: object) =>
       world
@@ -63,23 +63,23 @@ describeConsole('people who write no JSON', () => {
     const user = await ConsoleUser.with(browser, world.url);
     const { page } = user;
     await user.signIn(ada, `/schemas/${other.id}`);
-    await page.getByText('Changes are made by system administrators').waitFor();
+    await page.getByText('It can be edited by system administrators').waitFor();
     expect(await page.getByRole('button', { name: /^(Publish|Delete)$/ }).count()).toBe(0);
     await user.open(`/schemas?q=${own.name}`);
     await page
       .getByRole('row')
-      .filter({ hasText: `administrators of ${project.name}` })
+      .filter({ hasText: `admins of ${project.name}` })
       .getByRole('link')
       .click();
     await page.getByRole('checkbox', { name: 'port is required' }).check();
     await press(page, 'Publish');
-    await page.getByText('Version 2 of the schema published').waitFor();
+    await page.getByText('Published version 2 of the schema').waitFor();
     await press(page, 'Delete');
     await page.getByRole('dialog').getByRole('button', { name: 'Delete', exact: true }).click();
-    await page.getByText(`${own.name} was deleted`).waitFor();
+    await page.getByText(`Deleted ${own.name}`).waitFor();
     await world.asAdmin('get', `/v1/schemas/${own.id}`).expect(404);
-    await page.getByRole('button', { name: 'Undo the deletion' }).click();
-    await page.getByText(`${own.name} is there again`).waitFor();
+    await page.getByRole('button', { name: 'Undo delete' }).click();
+    await page.getByText(`Restored ${own.name}`).waitFor();
     expect((await world.asAdmin('get', `/v1/schemas/${own.id}`).expect(200)).body.content.required).toEqual(['port']);
     expect(user.complaints).toEqual([]);
     await user.close();

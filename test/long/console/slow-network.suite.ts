@@ -8,7 +8,7 @@ describeConsole('the console over a slow network', () => {
 
   inConsole((place) => ({ world, user } = place));
 
-  it('says that it is loading while the files of a screen are on their way', async () => {
+  it("shows a loading state while a screen's code is downloading", async () => {
     const { page } = user;
     const project = await world.aProject();
     await world.aConfig(project, await world.aSchema(), 'slow');

@@ -1,5 +1,5 @@
 import { mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import type { Page } from 'playwright-core';
 import { CommandLine } from '../../support/command-line';
 import type { ConsoleUser } from '../../support/console-page';
@@ -16,14 +16,14 @@ describeConsole('the snippets that the console shows', () => {
   beforeEach(() => void (shell = new CommandLine()));
   afterEach(() => shell.remove());
 
-  it('read a config from the node when they are run as shown', async () => {
+  it('read a config from the node when run as shown', async () => {
     const project = await world.aProject();
     await world.aConfig(project, await world.aSchema({ type: 'object' }), 'hello', {});
     await user.follow(`/projects/${project.id}/api-key`);
     const withVariable = await page.getByLabel('command', { exact: true }).innerText();
-    await page.getByRole('button', { name: 'Replace the key' }).click();
+    await page.getByRole('button', { name: 'Rotate key' }).click();
     const dialog = page.getByRole('dialog');
-    await dialog.getByRole('button', { name: /^Replace/ }).click();
+    await dialog.getByRole('button', { name: /^Rotate/ }).click();
     const shown = (label: string): Promise<string> => dialog.getByLabel(label, { exact: true }).innerText();
     const variables = { API_KEY: await shown('API key') };
 
@@ -38,19 +38,15 @@ describeConsole('the snippets that the console shows', () => {
     await dialog.getByRole('button', { name: 'I have copied the key' }).click();
   });
 
-  it('are all run by the test above', () => {
+  it('are all covered by the test above', () => {
     const folder = 'apps/console/src';
     const snippets = readdirSync(folder, { recursive: true, encoding: 'utf8' })
       .filter((path) => path.endsWith('.tsx'))
       .flatMap((path) =>
-        [...readFileSync(join(folder, path), 'utf8').matchAll(/<CopiedText\s+label="([^"]+)"/g)]
+        [...readFileSync(join(folder, path), 'utf8').matchAll(/\slabel="([^"]+)"\s+text=/g)]
           .filter(([, label = '']) => !['API key', 'token', 'secret', 'draft'].includes(label))
-          .map(([, label]) => `${path} ${label}`),
+          .map(([, label]) => `${dirname(path)} ${label}`),
       );
-    expect(snippets.sort()).toEqual([
-      'screens/api-key/api-key-screen.tsx command',
-      'ui/api-key-once.tsx code',
-      'ui/api-key-once.tsx command',
-    ]);
+    expect(snippets.sort()).toEqual(['screens/api-key command', 'ui code', 'ui command']);
   });
 });

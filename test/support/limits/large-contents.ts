@@ -1,15 +1,15 @@
 /** Stays below the default MAX_CONTENT_BYTES of 1 MiB. */
 const contentBytes = 950_000;
 
-/** Two dimensions of an input. Each is within the limits, and their product is far beyond them. */
+/** Two dimensions of an input. Each is within the limits, but their product is far beyond them. */
 export interface Dimensions {
-  /** Characters of a field name. */
+  /** The length of a field name. */
   readonly nameLength: number;
-  /** Share of the remaining content size that values take, from 0 to 1. */
+  /** The share of the remaining content size that values take up, from 0 to 1. */
   readonly fill: number;
 }
 
-/** Writes the canonical text of a content. Each `variant` (1 to 9) has the same shape and differs in every value. */
+/** Builds the canonical text of a content. Each `variant` (1 to 9) has the same shape but differs in every value. */
 export type ContentShape = (dimensions: Dimensions, variant: number) => string;
 
 export const repeated = (count: number, item: (index: number) => string): string =>
@@ -49,7 +49,7 @@ export const strictSchema = {
   additionalProperties: { items: { type: 'boolean' }, additionalProperties: { type: 'boolean' } },
 };
 
-/** Schemas that are large in two dimensions, by the same sizes. */
+/** Schemas that are large in the same two dimensions. */
 export const schemaShapes: readonly ((dimensions: Dimensions) => string)[] = [
   (size) => `{"properties":${below(size, `{${repeated(countOf(size, 14), (index) => `"typo${index}":1`)}}`)}}`,
   (size) => `{"properties":${below(size, `{"allOf":[${repeated(countOf(size, 11), () => '{"type":1}')}]}`)}}`,

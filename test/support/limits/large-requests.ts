@@ -12,7 +12,7 @@ export interface LargeInput {
 
 type Generator = (state: LargeState) => readonly LargeInput[];
 
-/** Fills in path parameters. Those that the state has no value for get one that does not exist. */
+/** Fills in path parameters. A parameter that the state has no value for gets a nonexistent one. */
 export function pathOf(template: string, state: LargeState, { at, query }: LargeInput): string {
   const defaults = { key: 'large', apiKeyOrKey: state.apiKey, version: 1, name: 'short' };
   const values: Readonly<Record<string, unknown>> = { ...state, ...defaults, ...at };
@@ -31,7 +31,7 @@ const withContent = (content: string, others = ''): string => `{${others}"conten
 const schemasOf = ({ dimensions }: LargeState): readonly string[] => schemaShapes.map((shape) => shape(dimensions));
 const inEnvironment = ({ environmentId }: LargeState) => ({ projectId: environmentId });
 
-/** Items that create configs, as many as fit into a changeset. */
+/** As many create items as fit in a changeset. */
 function creations({ projectId, content }: LargeState, schemaId: string): string {
   const text = content(5);
   const item = (index: number): string =>
@@ -126,7 +126,7 @@ export const largeRequests: Readonly<Record<string, Generator>> = {
   deleteProject: queries('dryRun=true&include=environments', 'include=environments'),
 };
 
-/** Operations whose work and output do not depend on contents. They only get the oversized inputs of `floodsOf`. */
+/** Operations whose work and output do not depend on content. They get only the oversized inputs of `floodsOf`. */
 export const contentFreeOperations: readonly string[] = `
   listProblems getProblem getHealth getReadiness getMetrics getMirror rebuildMirror verifyAudit takeBackup restoreBackup
   getCluster addMember removeMember promoteMember demoteMember transferLeadership
@@ -145,7 +145,7 @@ export const contentFreeOperations: readonly string[] = `
 /** Below the default MAX_REQUEST_BYTES of 2 MiB. */
 const floodBytes = 1_900_000;
 
-/** Invalid bodies of the largest size, which work for any operation with these body fields. */
+/** Maximum-size invalid bodies that work for any operation with these body fields. */
 export function floodsOf(fields: readonly string[], { dimensions, content }: LargeState): readonly (() => string)[] {
   const share = Math.floor(floodBytes / Math.max(1, fields.length));
   const each = (value: string): string => `{${[...fields.map((name) => `"${name}":${value}`), '"unknown":1'].join()}}`;

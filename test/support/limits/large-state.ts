@@ -32,7 +32,7 @@ export async function createProject(client: RawClient): Promise<SecretProject> {
 }
 
 /**
- * The config `large` has version 2 in the project. The environment is still based on version 1 and overrides every
+ * The config `large` is at version 2 in the project. The environment is still based on version 1 and overrides every
  * value. A scheduled change request conflicts with version 2 in every value.
  */
 export interface LargeState extends SecretProject {
@@ -42,13 +42,13 @@ export interface LargeState extends SecretProject {
   readonly index: number;
   readonly requestId: string;
   readonly requestHash: string;
-  /** A time at which the project had version 1. */
+  /** A point in time at which the config was at version 1. */
   readonly earlier: string;
   readonly dimensions: Dimensions;
   readonly content: (variant: number) => string;
 }
 
-/** If the node rejects contents of this shape, as it does unknown secrets, small ones are stored instead. */
+/** If the node rejects content of this shape, e.g. because of unknown secrets, small content is stored instead. */
 export async function createLargeState(
   client: RawClient,
   shape: ContentShape,

@@ -1,7 +1,10 @@
 export interface RawRequest {
   readonly method: string;
   readonly path: string;
-  /** JSON text, because large bodies are cheaper to write than to build, and may have numbers that JavaScript lacks. */
+  /**
+   * JSON text, because large bodies are cheaper to write than to build, and may contain numbers that JavaScript cannot
+   * represent.
+   */
   readonly body?: string;
   readonly headers?: Readonly<Record<string, string>>;
 }
@@ -9,13 +12,13 @@ export interface RawRequest {
 export interface RawResponse {
   readonly status: number;
   readonly bytes: number;
-  /** No more than the first 32 MiB. */
+  /** At most the first 32 MiB. */
   readonly text: string;
 }
 
 const maxKeptBytes = 32 * 1024 ** 2;
 
-/** Sends requests as an admin and counts the bytes of responses that may be too large to hold. */
+/** Sends requests as an admin, and counts the bytes of responses that may be too large to buffer. */
 export class RawClient {
   private constructor(
     readonly url: string,
@@ -28,7 +31,7 @@ export class RawClient {
     return new RawClient(url, login.accessToken);
   }
 
-  /** Reads an event stream up to the end of its first event. */
+  /** Reads an event stream only up to the end of its first event. */
   async send({ method, path, body, headers }: RawRequest): Promise<RawResponse> {
     const response = await fetch(`${this.url}${path}`, {
       method,
@@ -53,7 +56,7 @@ export class RawClient {
     return { status: response.status, bytes, text: Buffer.concat(chunks).toString() };
   }
 
-  /** Repeats the request while the node is too busy for it, which leaves nothing written. */
+  /** Retries while the node is overloaded, which is safe because nothing was written. */
   async sendUntilServed(request: RawRequest): Promise<RawResponse> {
     for (let attempt = 1; ; attempt++) {
       const response = await this.send(request);
