@@ -12,8 +12,8 @@ async function contentsOf(cluster: ClusterOfProcesses, projectId: string): Promi
   return items;
 }
 
-describe('a backup of three nodes', () => {
-  it('is taken from a follower under load, refused by a cluster that has members or data, and becomes a new cluster that grows', () =>
+describe('a backup of a three-node cluster', () => {
+  it('is taken from a follower under load, is rejected by a non-empty cluster, and restores into a new cluster that can grow', () =>
     withCluster({ size: 3 }, async (source) => {
       const place = await aPlace(source.admin, 'kept', ['one', 'two']);
       const writers = await startedWriters(source.admin, place, () => source.nodes.map(({ url }) => url));
@@ -57,7 +57,7 @@ describe('a backup of three nodes', () => {
       });
     }));
 
-  it('is not restored into a cluster of several nodes, empty as it may be', () =>
+  it('cannot be restored into a multi-node cluster, even an empty one', () =>
     withCluster({ size: 3 }, async (cluster) => {
       const { bytes } = await backupOf(cluster, await cluster.leader());
       const refused = await restoreOn(cluster, await cluster.leader(), bytes);

@@ -9,7 +9,7 @@ import { storedRows } from './processes/stored-rows';
 
 const live = (node: ClusterNode, timeoutMs = 500) => send(node.url, { method: 'GET', path: '/health', timeoutMs });
 
-describe.each(['shared', 'own'] as const)('a node in a process of its own (%s database)', (databases) => {
+describe.each(['shared', 'own'] as const)('a node in its own process (%s database)', (databases) => {
   const directories: string[] = [];
   let cluster: ClusterOfProcesses;
   let node: ClusterNode;
@@ -26,13 +26,13 @@ describe.each(['shared', 'own'] as const)('a node in a process of its own (%s da
     expect(directories.filter((directory) => existsSync(directory))).toEqual([]);
   });
 
-  it('leads itself, and does what the administrator asks', async () => {
+  it('becomes the leader and serves admin requests', async () => {
     expect(await cluster.leader()).toBe(node);
     const { items } = await cluster.admin.do('GET', '/v1/users');
     expect(items).toHaveLength(1);
   });
 
-  it('says nothing while it is paused, and goes on', async () => {
+  it('does not respond while paused, and then resumes', async () => {
     node.pause();
     expect(await live(node)).toMatchObject({ type: 'lost' });
     expect(cluster.running).toEqual([]);
@@ -41,7 +41,7 @@ describe.each(['shared', 'own'] as const)('a node in a process of its own (%s da
     expect(await live(node, 5_000)).toMatchObject({ status: 200 });
   });
 
-  it('is gone after kill -9, and back at the same address with what it had', async () => {
+  it('restarts after kill -9 at the same address with its data', async () => {
     const place = await aPlace(cluster.admin, 'kept', ['one', 'two']);
     const writers = await startedWriters(cluster.admin, place, () => [node.url]);
     for (let kill = 0; kill < 2; kill += 1) {
@@ -62,13 +62,13 @@ describe.each(['shared', 'own'] as const)('a node in a process of its own (%s da
     expect(await storedRows(node)).toEqual(rows);
   });
 
-  it('ends by itself when it is asked to', async () => {
+  it('exits cleanly when stopped', async () => {
     await node.stop();
     expect(node.exitCode).toBe(0);
     await node.start();
   });
 
-  it('is an empty one after it was wiped', async () => {
+  it('starts empty after being wiped', async () => {
     const { items: before } = await cluster.admin.do('GET', '/v1/projects');
     expect(before).not.toEqual([]);
     await node.kill();
@@ -79,8 +79,8 @@ describe.each(['shared', 'own'] as const)('a node in a process of its own (%s da
   });
 });
 
-describe('a test with a cluster', () => {
-  it('that fails shows the logs of the nodes, and keeps them', async () => {
+describe('a failing cluster test', () => {
+  it('prints and keeps the node logs', async () => {
     let directory = '';
     const failing = withCluster({ size: 1 }, async (cluster) => {
       directory = cluster.directory;

@@ -6,11 +6,11 @@ import { refusedConnections } from './processes/refused-connections';
 
 const [old, fresh] = ['the first secret of this cluster', 'the secret that comes after it'];
 
-/** First all nodes accept the new secret, then all connect with it, and only then is the old one refused. */
+/** First all nodes accept the new secret, then all connect with it, and only then is the old one removed. */
 const steps = [`${old},${fresh}`, `${fresh},${old}`, fresh];
 
 describe('the cluster secret', () => {
-  it('is changed node by node while the cluster serves, and the old one is good for nothing afterwards', () =>
+  it('can be rotated node by node without downtime, after which the old one is rejected', () =>
     withCluster({ size: 3, variables: { CLUSTER_SECRET: old } }, async (cluster) => {
       const place = await aPlace(cluster.admin, 'secrets', ['one', 'two', 'three']);
       const urls = (): readonly string[] => cluster.nodes.map(({ url }) => url);
@@ -22,8 +22,7 @@ describe('the cluster secret', () => {
           await node.start({ CLUSTER_SECRET: secrets });
           await cluster.caughtUp(cluster.nodes);
         }
-        // The secrets of access tokens are derived from the cluster secret. A token of one step is valid during the
-        // next.
+        // Access token secrets are derived from the cluster secret. A token from one step stays valid during the next.
         await cluster.admin.logIn();
       }
       await Promise.all(writers.map((writer) => writer.next()));
@@ -34,8 +33,8 @@ describe('the cluster secret', () => {
 
       const late = await cluster.join('node-4');
       await late.spawn();
-      await eventually('it is told why it is not taken in', () =>
-        late.log.includes('it may know another cluster secret'),
+      await eventually('the node logs why it cannot join', () =>
+        late.log.includes('the peer may have a different cluster secret'),
       );
       await eventually('its attempts are counted', async () => {
         const counts = await Promise.all(cluster.nodes.slice(0, 3).map((node) => refusedConnections(node)));

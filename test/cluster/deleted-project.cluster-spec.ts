@@ -7,7 +7,7 @@ const clockAhead = join(__dirname, '..', 'support', 'clock-ahead.cjs');
 const aDayLater = { CLOCK_AHEAD_MS: String(25 * 3_600_000) };
 const configsOfEach = 2_000;
 
-/** A project and an environment with many configs each. */
+/** Creates a project and an environment, each with many configs. */
 async function aLargeProject({ admin }: ClusterOfProcesses): Promise<{ readonly id: string; readonly live: string }> {
   const { id } = await admin.do('POST', '/v1/projects', { name: 'large' });
   const { id: live } = await admin.do('POST', `/v1/projects/${String(id)}/environments`, { name: 'live' });
@@ -21,7 +21,7 @@ const removals = async ({ admin }: ClusterOfProcesses): Promise<number> =>
   ((await admin.do('GET', '/v1/audit?command=project.remove'))['items'] as readonly object[]).length;
 
 describe('a deleted project on three nodes', () => {
-  it('comes back after its leader was lost, and is removed by the next one where the last one stopped', () =>
+  it('can be restored after a leader failure, and its purge resumes on the next leader', () =>
     withCluster({ size: 3, variables: { CLOCK_AHEAD_MS: '0' }, entryOf: () => clockAhead }, async (cluster) => {
       const { admin, nodes } = cluster;
       const { id, live } = await aLargeProject(cluster);

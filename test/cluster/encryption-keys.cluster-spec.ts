@@ -21,7 +21,7 @@ const engines: Readonly<Record<string, (options: Partial<ClusterOptions>, work: 
   database: (options, work) => withReplicas(work, options),
 };
 
-/** Restarts the node with these keys, and waits until it responds, ready or not. */
+/** Restarts the node with these keys, and waits until it responds, whether or not it is ready. */
 async function restart(node: ClusterNode, keys: string): Promise<void> {
   await node.stop();
   await node.spawn({ SECRETS_KEYS: keys });
@@ -51,30 +51,30 @@ describe.each(Object.entries(engines))('SECRETS_KEYS with CONSENSUS=%s', (_engin
       await eventually('it is unready', async () => (await untilKeyCheck(wrong, problem)) === 503);
       await cluster.logged(wrong, /"level":(50|"error").*Cannot decrypt 1 secret/);
       expect(await metricsOf(wrong)).toMatch(/^config_guardian_undecryptable_values 1$/m);
-      await eventually('a healthy node shows it', async (seen) => {
+      await eventually('a healthy node reports it', async (seen) => {
         const { members = [] } = (await cluster.status(one)) ?? {};
         const shown = seen(JSON.stringify(members.find(({ id }) => id === wrong.id) ?? null));
         return shown.includes('"status":"cannot-decrypt"');
       });
       expect(await untilKeyCheck(one, 'Keys in use: "a"')).toBe(200);
 
-      // Only the leader sends webhooks and renews SSO sessions, which need the key too.
+      // Only the leader sends webhooks and checks SSO accounts, which also need the key.
       await cluster.admin.send(one.url, 'POST', '/v1/cluster/leader/transfer', { body: { to: wrong.id } });
-      await cluster.logged(wrong, 'handing leadership to');
-      await eventually('a healthy node leads', async () => (await cluster.leader()) !== wrong);
+      await cluster.logged(wrong, 'transferring leadership to');
+      await eventually('a healthy node is the leader', async () => (await cluster.leader()) !== wrong);
 
       const warnings: string[] = [];
       const options = { apiKey: project.apiKey, app: 'shop', warn: (message: string) => void warnings.push(message) };
       const service = await connect({ ...options, urls: [wrong.url], keys: ['db', 'flags'] });
       await cluster.admin.do('PUT', `/v1/projects/${project.id}/configs/flags`, { content: 2, expectedVersion: 1 });
-      await eventually('its client follows the other config', () => service.get('flags') === 2);
+      await eventually('its client receives changes to the other config', () => service.get('flags') === 2);
       expect([service.status.unavailable, warnings[0]]).toEqual([['db'], expect.stringContaining('cannot serve db')]);
       await restart(wrong, a);
       await eventually('the client recovers', () => service.has('db') && service.get('db') === 'second');
       await service.close();
     }));
 
-  it('a leader that gets a new key first waits for the others before it re-encrypts', () =>
+  it('a leader that gets a new key first waits for the other nodes before re-encrypting', () =>
     run({ variables }, async (cluster) => {
       const project = await SecretProject.create(cluster);
       const [first, ...others] = threeOf(cluster);
@@ -95,7 +95,7 @@ describe.each(Object.entries(engines))('SECRETS_KEYS with CONSENSUS=%s', (_engin
     }));
 });
 
-it('a read replica that is down postpones a rotation, and a member that is down blocks no write', () =>
+it('a read replica that is down postpones a rotation, and a voter that is down blocks no writes', () =>
   withCluster({ size: 3, variables }, async (cluster) => {
     const project = await SecretProject.create(cluster);
     const voters = threeOf(cluster);

@@ -9,20 +9,20 @@ import { withCluster } from './processes/cluster-of-processes';
 import { storedRows } from './processes/stored-rows';
 
 const seed = Number(process.env.CLUSTER_SEED ?? Date.now() % 1_000_000);
-/** `CLUSTER_KILLS` makes the run shorter. */
+/** Set `CLUSTER_KILLS` to shorten the run. */
 const kills = { timed: Number(process.env.CLUSTER_KILLS ?? 20), loaded: Number(process.env.CLUSTER_KILLS ?? 30) };
 const worstMs = 2_500;
 const medianMs = 1_500;
 const enoughForMedian = 20;
 
 interface Failover {
-  /** The time from the kill to the acknowledgement of a write that began after it. */
+  /** From the kill until a write that started after it was acknowledged. */
   readonly tookMs: number;
-  /** The same without the time in which other processes used the machine. */
+  /** The same, excluding time lost to other processes on the machine. */
   readonly ownMs: number;
 }
 
-/** Kills the leader, and starts it again. */
+/** Kills the leader, measures the failover, and restarts the node. */
 async function failover(cluster: ClusterOfProcesses, writer: RetryingWriter): Promise<Failover> {
   const leader = await cluster.leader();
   await writer.next();
@@ -36,8 +36,8 @@ async function failover(cluster: ClusterOfProcesses, writer: RetryingWriter): Pr
   return { tookMs, ownMs };
 }
 
-describe('the leader of three nodes, killed', () => {
-  it(`is replaced so that writes are accepted within ${worstMs} ms, and ${medianMs} ms in the median of ${kills.timed}`, () =>
+describe('killing the leader of three nodes', () => {
+  it(`resumes writes within ${worstMs} ms, and within a median of ${medianMs} ms over ${kills.timed} kills`, () =>
     withCluster({ size: 3 }, async (cluster) => {
       const place = await aPlace(cluster.admin, 'failover', ['timed']);
       const urls = (): readonly string[] => cluster.nodes.map(({ url }) => url);
@@ -49,15 +49,15 @@ describe('the leader of three nodes, killed', () => {
       const median = sorted[sorted.length >> 1] as number;
       const each = times.map(({ tookMs, ownMs }) => `${tookMs} (${ownMs})`).join(', ');
       console.log(
-        `${kills.timed} leader kills, in ms (without waiting for other work): ${each}; median ${median}, worst ${sorted.at(-1)}`,
+        `${kills.timed} leader kills, in ms (excluding CPU stalls): ${each}; median ${median}, worst ${sorted.at(-1)}`,
       );
       expect(sorted.at(-1)).toBeLessThanOrEqual(worstMs);
-      // Election time-outs are random, and a quarter of the elections takes longer. So the median of a few says
-      // nothing.
+      // Election timeouts are random and a quarter of elections take longer, so the median of a small sample is
+      // meaningless.
       if (times.length >= enoughForMedian) expect(median).toBeLessThanOrEqual(medianMs);
     }));
 
-  it(`takes no acknowledged write with it, ${kills.loaded} times under load`, () =>
+  it(`loses no acknowledged write in ${kills.loaded} kills under load`, () =>
     withCluster({ size: 3 }, async (cluster) => {
       const chance = new Chance(seed);
       const keys = Array.from({ length: 8 }, (_, n) => `loaded-${n}`);
@@ -76,7 +76,9 @@ describe('the leader of three nodes, killed', () => {
       const [first, ...others] = await Promise.all(cluster.nodes.map((node) => storedRows(node)));
       for (const other of others) expect(other).toEqual(first);
       const acknowledged = writers.reduce((sum, writer) => sum + writer.acknowledged, 0);
-      console.log(`seed ${seed}: ${kills.loaded} leader kills, ${acknowledged} writes acknowledged, 0 lost, 0 twice`);
+      console.log(
+        `seed ${seed}: ${kills.loaded} leader kills, ${acknowledged} writes acknowledged, 0 lost, 0 duplicated`,
+      );
       expect(acknowledged).toBeGreaterThan(kills.loaded * 8);
     }));
 });

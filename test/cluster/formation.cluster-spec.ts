@@ -19,7 +19,7 @@ async function ask(
   return reply;
 }
 
-/** Writes through each node, and expects all writes on each. */
+/** Writes through each node, and expects every node to see all writes. */
 async function writesAndReads(cluster: ClusterOfProcesses, round: string, names: string[]): Promise<void> {
   for (const node of cluster.running) {
     const name = `${round} on ${node.id}`;
@@ -38,7 +38,7 @@ const membersAt = async (cluster: ClusterOfProcesses, node: ClusterNode): Promis
   return members.map(({ id, role }) => `${id} ${role}`).sort();
 };
 
-/** The changes that administrators made to the cluster, from the audit trail, newest first. */
+/** Returns the membership and leadership changes that administrators made, from the audit log, newest first. */
 async function changesAskedFor(cluster: ClusterOfProcesses, node: ClusterNode): Promise<readonly string[]> {
   const { body } = await ask(cluster.admin, node, 'GET', '/v1/audit?limit=200');
   const records = body['items'] as { command: string; actorId: string | null; outcome: string }[];
@@ -47,7 +47,7 @@ async function changesAskedFor(cluster: ClusterOfProcesses, node: ClusterNode): 
     .map(({ command, outcome }) => `${command} ${outcome}`);
 }
 
-it('three nodes form a cluster, outlive their leader, take a fourth in and let one go', () =>
+it('three nodes form a cluster, survive losing the leader, add a fourth node and remove one', () =>
   withCluster({ size: 3 }, async (cluster) => {
     const names: string[] = [];
     const [one] = cluster.nodes as [ClusterNode];
@@ -56,20 +56,22 @@ it('three nodes form a cluster, outlive their leader, take a fourth in and let o
 
     const leader = await cluster.leader();
     await leader.kill();
-    await eventually('another leads', async () => ((await cluster.leaderNow()) ?? leader) !== leader);
+    await eventually('there is a new leader', async () => ((await cluster.leaderNow()) ?? leader) !== leader);
     await writesAndReads(cluster, 'second', names);
     await leader.start();
     await writesAndReads(cluster, 'third', names);
 
     const fourth = await cluster.join('node-4');
     await fourth.start();
-    await eventually('the fourth votes', async () => (await membersAt(cluster, fourth)).includes('node-4 voter'));
+    await eventually('the fourth node is a voter', async () =>
+      (await membersAt(cluster, fourth)).includes('node-4 voter'),
+    );
     await writesAndReads(cluster, 'fourth', names);
 
     const [gone] = (await cluster.followers()) as [ClusterNode];
     const answer = await ask(cluster.admin, fourth, 'DELETE', `/v1/cluster/members/${gone.id}`);
     expect((answer.body['members'] as { id: string }[]).map(({ id }) => id)).not.toContain(gone.id);
-    const refused = await eventually(`${gone.id} serves no more`, async () => {
+    const refused = await eventually(`${gone.id} stops serving`, async () => {
       const reply = await cluster.admin.send(gone.url, 'GET', '/v1/projects?consistency=local');
       return reply.type === 'answer' && reply.status === 503 ? reply : undefined;
     });
@@ -80,15 +82,17 @@ it('three nodes form a cluster, outlive their leader, take a fourth in and let o
     await cluster.converged(cluster.nodes.filter((node) => node !== gone));
   }));
 
-it('a node that was never told of its peers can be taken in by an administrator, and leadership goes where it is asked to', () =>
+it('an administrator can add a node that does not know its peers, and transfer leadership to it', () =>
   withCluster({ size: 1 }, async (cluster) => {
     const [one] = cluster.nodes as [ClusterNode];
-    // The address to join leads nowhere, so the node waits.
+    // The join address is unreachable, so the node waits.
     const second = await cluster.add('node-2', { CLUSTER_JOIN: '127.0.0.1:1' });
     await second.spawn();
-    await eventually('it says what it waits for', async () => {
+    await eventually('it reports that it is waiting to join', async () => {
       const reply = await cluster.admin.send(second.url, 'GET', '/ready');
-      return reply.type === 'answer' && /waiting to be taken|not taken in yet/.test(JSON.stringify(reply.body));
+      return (
+        reply.type === 'answer' && /waiting to be added|not added to the cluster yet/.test(JSON.stringify(reply.body))
+      );
     });
     expect((await ask(cluster.admin, second, 'GET', '/health')).status).toBe(200);
     expect((await ask(cluster.admin, second, 'GET', '/v1/projects')).status).toBe(503);
@@ -98,11 +102,11 @@ it('a node that was never told of its peers can be taken in by an administrator,
     expect((await ask(cluster.admin, one, 'POST', '/v1/cluster/members', dto)).status).toBe(200);
     await second.untilReady();
     expect((await ask(cluster.admin, one, 'POST', '/v1/cluster/members', dto)).status).toBe(200);
-    await eventually('it votes', async () => (await membersAt(cluster, second)).includes('node-2 voter'));
+    await eventually('it is a voter', async () => (await membersAt(cluster, second)).includes('node-2 voter'));
     const moved = await ask(cluster.admin, one, 'POST', '/v1/cluster/leader/transfer', { to: 'node-2' });
     expect(moved).toMatchObject({ status: 200, body: { leaderId: 'node-2' } });
     await writesAndReads(cluster, 'both', []);
-    // The leader can be removed too, and the other node continues.
+    // Even the leader can be removed, and the other node continues.
     const removed = await ask(cluster.admin, second, 'DELETE', '/v1/cluster/members/node-2');
     expect(removed.status).toBe(200);
     expect(await membersAt(cluster, one)).toEqual(['node-1 voter']);
@@ -115,7 +119,7 @@ it('a node that was never told of its peers can be taken in by an administrator,
     ]);
   }));
 
-it('a node that ran alone becomes a cluster, with all that it had', () =>
+it('a standalone node grows into a cluster and keeps its data', () =>
   withCluster({ size: 1 }, async (cluster) => {
     const [one] = cluster.nodes as [ClusterNode];
     const names: string[] = [];
@@ -128,25 +132,25 @@ it('a node that ran alone becomes a cluster, with all that it had', () =>
     await cluster.admin.logIn();
     for (const id of ['node-2', 'node-3']) await (await cluster.join(id)).start();
     await eventually(
-      'all three vote',
+      'all three are voters',
       async () => (await membersAt(cluster, one)).join() === 'node-1 voter,node-2 voter,node-3 voter',
     );
     await one.kill();
-    await eventually('another leads', async () => ((await cluster.leaderNow()) ?? one) !== one);
+    await eventually('there is a new leader', async () => ((await cluster.leaderNow()) ?? one) !== one);
     await writesAndReads(cluster, 'without it', names);
     await one.start();
     await cluster.converged();
   }));
 
-it('a node that is not reached where it says it is is not taken in, and is once it says it rightly', () =>
+it('a node with a wrong advertised address cannot join until it is corrected', () =>
   withCluster({ size: 1 }, async (cluster) => {
     const [one] = cluster.nodes as [ClusterNode];
     const second = await cluster.join('node-2');
-    // Without settings, a node reports an address that means the own machine to every other node.
+    // By default a node advertises a loopback address, which every other node takes for its own machine.
     await second.spawn({ RAFT_ADVERTISE: one.raftAddress });
-    await cluster.logged(second, `the members do not reach node-2 at ${one.raftAddress}`);
+    await cluster.logged(second, `the cluster cannot reach node-2 at ${one.raftAddress}`);
     expect(await membersAt(cluster, one)).toEqual(['node-1 voter']);
     await second.stop();
     await second.start();
-    await eventually('it votes', async () => (await membersAt(cluster, second)).includes('node-2 voter'));
+    await eventually('it is a voter', async () => (await membersAt(cluster, second)).includes('node-2 voter'));
   }));

@@ -5,7 +5,7 @@ import type { Socket } from 'node:net';
 import type { ClusterNode } from './processes/cluster-node';
 import { withCluster } from './processes/cluster-of-processes';
 
-/** Opens a request whose body never ends. A node that stops waits for it as long as for any request. */
+/** Opens a request whose body never ends, which keeps a stopping node waiting for the full grace period. */
 async function anOpenRequest({ url }: ClusterNode): Promise<Socket> {
   const { hostname, port } = new URL(url);
   const socket = connect(Number(port), hostname);
@@ -17,7 +17,7 @@ async function anOpenRequest({ url }: ClusterNode): Promise<Socket> {
   return socket;
 }
 
-/** Uses a new connection, as a new client does. */
+/** Uses a new connection, as a new client would. */
 function isAnswered({ url }: ClusterNode): Promise<boolean> {
   return new Promise((resolve) => {
     get(`${url}/health`, { agent: false }, (answer) => {
@@ -27,7 +27,7 @@ function isAnswered({ url }: ClusterNode): Promise<boolean> {
   });
 }
 
-it('a leader that is told to stop by SIGTERM hands leadership over before it refuses its first request', () =>
+it('a leader transfers leadership on SIGTERM before it stops accepting requests', () =>
   withCluster({ size: 3, variables: { LOG_LEVEL: 'info' } }, async (cluster) => {
     const leader = await cluster.leader();
     const before = await cluster.status(leader);
@@ -36,7 +36,7 @@ it('a leader that is told to stop by SIGTERM hands leadership over before it ref
     expect(await isAnswered(leader)).toBe(true);
     const stopped = leader.stop();
     while (await isAnswered(leader));
-    // The old leader still waits for the open request and refuses all others, but there is another leader already.
+    // The old leader is still waiting for the open request and refuses new ones, but there is already a new leader.
     expect(leader.isRunning).toBe(true);
     const after = await cluster.statuses(others);
     expect(after).toHaveLength(2);
@@ -51,5 +51,5 @@ it('a leader that is told to stop by SIGTERM hands leadership over before it ref
     open.destroy();
     expect(leader.exitCode).toBe(0);
     const log = leader.log.slice(leader.log.indexOf('SIGTERM'));
-    expect(log).toMatch(/leadership is handed over to node-\d/);
+    expect(log).toMatch(/transferred leadership to node-\d/);
   }));

@@ -10,15 +10,15 @@ import { withCluster } from './processes/cluster-of-processes';
 import { storedRows } from './processes/stored-rows';
 import { workerAnswers } from './processes/worker-answers';
 
-/** The number of read workers of each node: two in every third run, unless the variable names another number. */
+/** Read workers per node: two in every third run, unless `CLUSTER_READ_WORKERS` is set. */
 const readWorkersOf = (seed: number): string => process.env.CLUSTER_READ_WORKERS ?? (seed % 3 === 0 ? '2' : '0');
 const clients = Number(process.env.CLUSTER_CLIENTS ?? 10);
 const keys = ['alpha', 'beta', 'gamma', 'delta', 'epsilon'];
-/** A run of this length or more has faults of every kind. */
+/** A run at least this long includes every kind of fault. */
 const wholeMs = 60_000;
 const least = { writes: 200, reads: 200, changesets: 1, wholeReads: 1 };
 
-/** `CLUSTER_SEED` repeats the schedule and the choices of a run, but not the timing of the machine. */
+/** `CLUSTER_SEED` reproduces a run's schedule and random choices, but not the machine's timing. */
 export const firstSeed = Number(process.env.CLUSTER_SEED ?? Date.now() % 1_000_000);
 
 export interface Run extends ClusterOptions {
@@ -27,10 +27,7 @@ export interface Run extends ClusterOptions {
   readonly faults: readonly Fault[];
 }
 
-/**
- * Lets clients work during the faults. Fails unless their history is linearizable and all nodes have the same data in
- * the end.
- */
+/** Runs the workload under faults. Fails unless its history is linearizable and all nodes end up with the same data. */
 export async function runHistory({ seed, lengthMs, faults, ...options }: Run): Promise<void> {
   const readWorkers = readWorkersOf(seed);
   const strikes = schedule(seed, { nodes: options.size, lengthMs, faults });
@@ -45,9 +42,9 @@ export async function runHistory({ seed, lengthMs, faults, ...options }: Run): P
     await wait(Math.max(0, lengthMs - (performance.now() - began)));
     await cluster.heal();
     await cluster.leader();
-    // On a slow machine, faults that need a leader may not have found one in time. They are made up for while the
-    // clients continue.
-    await eventually('all faults were made', async (seen) => {
+    // On a slow machine, faults that need a leader may not have found one in time. Inject them now, while the clients
+    // are still running.
+    await eventually('all faults have been injected', async (seen) => {
       for (const strike of nemesis.missed(strikes)) {
         await nemesis.run([{ ...strike, atMs: 0 }]);
         await cluster.heal();
@@ -55,13 +52,13 @@ export async function runHistory({ seed, lengthMs, faults, ...options }: Run): P
       }
       return seen(nemesis.missed(strikes).map(strikeText)).length === 0;
     });
-    // On a slow machine, the clients need longer than the faults for enough operations.
+    // On a slow machine, the clients need extra time to complete enough operations.
     const wanted = { ...least, ownWritesRead: options.size > 1 ? 1 : 0 };
     const lacking = (): readonly string[] =>
       (Object.keys(wanted) as (keyof typeof wanted)[]).filter((kind) => workload.counts[kind] < wanted[kind]);
-    await eventually('no kind of operation is lacking', (seen) => seen(lacking()).length === 0);
+    await eventually('there are enough operations of every kind', (seen) => seen(lacking()).length === 0);
     if (readWorkers !== '0')
-      await eventually('read workers answer clients', async () => (await workerAnswers(cluster.nodes)) > 0);
+      await eventually('read workers have served requests', async () => (await workerAnswers(cluster.nodes)) > 0);
     const report = await workload.stop();
     await cluster.converged();
     const { failures, ...counts } = report;
@@ -75,7 +72,7 @@ export async function runHistory({ seed, lengthMs, faults, ...options }: Run): P
         `CLUSTER_SEED=${seed}\n${strikes.map(strikeText).join('\n')}\n${wrong.slice(0, 10).join('\n\n')}`,
       );
     await expectStoredAlike(cluster);
-    // All faults of the schedule must have happened. A short run has no place for every kind.
+    // Every scheduled fault must have been injected. A short run has no time for every kind.
     const scheduled = new Set(strikes.map(({ fault }) => fault));
     expect(new Set(nemesis.struck.keys())).toEqual(scheduled);
     if (lengthMs >= wholeMs) expect(scheduled).toEqual(new Set(faults));
@@ -83,7 +80,7 @@ export async function runHistory({ seed, lengthMs, faults, ...options }: Run): P
 }
 
 /**
- * All nodes must have stored the same. If they share a database, a node that loads it must have the same state as the
+ * Checks that all nodes stored the same data. With a shared database, a restarted node must reach the same state as the
  * others.
  */
 async function expectStoredAlike(cluster: ClusterOfProcesses): Promise<void> {

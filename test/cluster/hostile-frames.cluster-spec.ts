@@ -14,7 +14,7 @@ import { dialAs, FRAME_HEADER_BYTES, header, Stranger } from './strangers/strang
 
 const seed = Number(process.env.CLUSTER_SEED ?? Date.now() % 1_000_000);
 const hello = 1;
-/** Longer than it takes to elect another leader. */
+/** Longer than a leader election takes. */
 const calmMs = 2_000;
 
 interface Scene {
@@ -23,15 +23,12 @@ interface Scene {
   readonly writers: readonly RetryingWriter[];
 }
 
-/**
- * Runs `act`, and waits until the node has counted at least this many further connections that it closed for this
- * reason.
- */
+/** Runs `act`, and waits until the node has rejected at least `minCount` more connections for this reason. */
 async function refuses({ target }: Scene, reason: string, least: number, act: () => Promise<void>) {
   const count = async (): Promise<number> => (await refusedConnections(target))[reason] ?? 0;
   const before = await count();
   await act();
-  await eventually(`${least} more refused: ${reason}`, async () => (await count()) >= before + least);
+  await eventually(`${least} more connections are rejected: ${reason}`, async () => (await count()) >= before + least);
 }
 
 async function randomBytes({ target }: Scene): Promise<void> {
@@ -39,17 +36,17 @@ async function randomBytes({ target }: Scene): Promise<void> {
   const before = total(await refusedConnections(target));
   for (let n = 0; n < 60; n += 1) {
     const bytes = Buffer.from(Array.from({ length: chance.between(8, 6_000) }, () => chance.below(256)));
-    // Half of the frames have a header that is accepted.
+    // Half of the frames have a valid header.
     if (n % 2 === 0) header(chance.between(1, 4), Math.min(bytes.length - FRAME_HEADER_BYTES, 4_000)).copy(bytes);
     new Stranger(target.raftAddress).end(bytes);
   }
   await eventually(
-    'nearly all of them are refused',
+    'nearly all of them are rejected',
     async () => total(await refusedConnections(target)) >= before + 55,
   );
 }
 
-/** Sends bytes so slowly that the frame never ends, on many connections at the same time. */
+/** Sends bytes so slowly that the frame never completes, on many connections at once. */
 async function slowLoris(scene: Scene): Promise<void> {
   const strangers = Array.from({ length: 20 }, () => new Stranger(scene.target.raftAddress));
   for (const stranger of strangers) stranger.write(header(hello, 4_000));
@@ -65,7 +62,7 @@ const oversized = (scene: Scene): Promise<void> =>
   refuses(scene, 'frame-too-large', 1, async () => {
     const stranger = new Stranger(scene.target.raftAddress);
     stranger.write(header(hello, 0x7fff_ffff));
-    await eventually('it is closed at its header', () => stranger.isGone);
+    await eventually('it is closed after the header', () => stranger.isGone);
   });
 
 const wrongSecret = (scene: Scene): Promise<void> =>
@@ -80,13 +77,13 @@ const wrongCluster = (scene: Scene): Promise<void> =>
     await expect(refused).rejects.toMatchObject({ code: 'refused' });
   });
 
-/** Repeats the exact bytes that a peer sent over an authenticated connection. */
+/** Replays the exact bytes that a peer sent over an authenticated connection. */
 async function replayed(scene: Scene): Promise<void> {
   const { target, writers } = scene;
   const tap = await new Tap(target.raftAddress).open();
   await target.stop();
   await target.start({ RAFT_ADVERTISE: tap.address });
-  const said = await eventually('a peer has said something to it through the tap', () =>
+  const said = await eventually('the tap has recorded traffic from a peer', () =>
     tap.connections.find(({ fromDialler }) => Buffer.concat(fromDialler).length > 20_000),
   );
   await Promise.all(writers.map((writer) => writer.next()));
@@ -97,7 +94,7 @@ async function replayed(scene: Scene): Promise<void> {
       stranger.write(recorded);
       await eventually('it is closed', () => stranger.isGone);
     });
-  // The node returns to its own address before the tap is closed.
+  // Move the node back to its own address before closing the tap.
   await target.stop();
   await target.start();
   await tap.close();
@@ -106,8 +103,8 @@ async function replayed(scene: Scene): Promise<void> {
 const total = (counts: Readonly<Record<string, number>>): number =>
   Object.values(counts).reduce((sum, count) => sum + count, 0);
 
-describe('the peer port of a node, among strangers', () => {
-  it('refuses and counts whatever they say, the recorded words of a peer too, without effect on the cluster', () =>
+describe("a node's peer port under attack", () => {
+  it('rejects and counts invalid and replayed traffic, without affecting the cluster', () =>
     withCluster({ size: 3 }, async (cluster) => {
       const place = await aPlace(cluster.admin, 'strangers', ['one', 'two']);
       const writers = await startedWriters(cluster.admin, place, () => cluster.nodes.map(({ url }) => url));
@@ -120,7 +117,7 @@ describe('the peer port of a node, among strangers', () => {
       await Promise.all(writers.map((writer) => writer.next()));
       const after = await cluster.status(leader);
       expect([after?.term, after?.leaderId]).toEqual([before?.term, leader.id]);
-      console.log(`seed ${seed}: refused by the leader ${JSON.stringify(await refusedConnections(leader))}`);
+      console.log(`seed ${seed}: rejected by the leader ${JSON.stringify(await refusedConnections(leader))}`);
 
       const [follower] = (await cluster.followers()) as [ClusterNode];
       await replayed({ ...scene, target: follower });

@@ -6,7 +6,7 @@ import { aPlace } from './clients/workload';
 import type { ClusterNode } from './processes/cluster-node';
 import { withCluster } from './processes/cluster-of-processes';
 
-it('any of three nodes lists the instances of all, wherever their reports arrive, and names the node that it could not ask', () =>
+it('every node lists the instances of all nodes, wherever their reports arrive, and reports unreachable nodes', () =>
   withCluster({ size: 3 }, async (cluster) => {
     const { admin, nodes } = cluster;
     const place = await aPlace(admin, 'instances', ['app']);
@@ -25,11 +25,11 @@ it('any of three nodes lists the instances of all, wherever their reports arrive
         return items.every((one) => one.node === one.instance && !one.lost) && items.length === 3;
       });
     const { modIndex } = await admin.do('PUT', `${configs}/app`, { content: { n: 2 }, expectedVersion: 1 });
-    await eventually('all have the change', async () => {
+    await eventually('all instances have applied the change', async () => {
       const { items } = await listAt(nodes[0] as ClusterNode);
       return items.length === 3 && items.every(({ appliedIndex }) => appliedIndex >= Number(modIndex));
     });
-    // The stream and the report reach different nodes, as behind a balancer.
+    // The stream and the report reach different nodes, as they can behind a load balancer.
     const [first, second, third] = nodes as [ClusterNode, ClusterNode, ClusterNode];
     const headers = { 'X-API-Key': place.apiKey, 'X-Config-App': 'far', 'X-Config-Instance': 'one' };
     const stream = await EventStream.open(`${first.url}/v1/watch`, { headers, lastEventId: '0' });
@@ -50,7 +50,7 @@ it('any of three nodes lists the instances of all, wherever their reports arrive
     const follower = (await cluster.followers())[0] as ClusterNode;
     await follower.kill();
     const asked = nodes.find((node) => node !== follower) ?? first;
-    await eventually('the dead node is named', async () => {
+    await eventually('the dead node is reported as unreachable', async () => {
       return (await listAt(asked)).unreachableNodes.join() === follower.id;
     });
     await Promise.all(clients.map((client) => client.close()));

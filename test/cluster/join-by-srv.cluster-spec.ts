@@ -6,12 +6,12 @@ import { withCluster } from './processes/cluster-of-processes';
 
 const name = '_raft._tcp.config.test';
 
-describe('a node that joins by SRV records', () => {
+describe('a node that joins through SRV records', () => {
   let names: SrvServer;
   beforeAll(async () => void (names = await SrvServer.open()));
   afterAll(() => names.close());
 
-  it('asks for them until some of them lead to a member', () =>
+  it('keeps querying until a record points to a cluster node', () =>
     withCluster({ size: 3 }, async (cluster) => {
       const place = await aPlace(cluster.admin, 'names', ['one', 'two']);
       const writers = await startedWriters(cluster.admin, place, () => cluster.nodes.map(({ url }) => url));
@@ -21,8 +21,8 @@ describe('a node that joins by SRV records', () => {
         ...names.variables(NODE_OPTIONS),
       });
       await fourth.spawn();
-      await eventually('it says that there are no records', () =>
-        new RegExp(`not taken in yet: srv:${name}`).test(fourth.log),
+      await eventually('it logs that there are no records', () =>
+        new RegExp(`not added to the cluster yet: srv:${name}`).test(fourth.log),
       );
       expect(await fourth.isReady()).toBe(false);
 
@@ -30,7 +30,7 @@ describe('a node that joins by SRV records', () => {
       const targets = [{ name: 'localhost', port: 1 }, ...cluster.nodes.slice(0, 3).map(targetOf)];
       names.set(name, targets);
       await fourth.untilReady();
-      await eventually('it votes', async () => {
+      await eventually('it is a voter', async () => {
         const members = (await cluster.status(leader))?.members ?? [];
         return members.some(({ id, role }) => id === 'node-4' && role === 'voter');
       });

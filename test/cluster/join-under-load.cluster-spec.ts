@@ -9,20 +9,20 @@ import type { ClusterNode } from './processes/cluster-node';
 import type { ClusterOfProcesses } from './processes/cluster-of-processes';
 import { withCluster } from './processes/cluster-of-processes';
 
-/** More than the 64 MiB that the log keeps, so that a joining node needs a snapshot. */
+/** More than the 64 MiB that the log retains, so that a joining node needs a snapshot. */
 const filling = { updates: 90, contentBytes: 900 * 1024 };
-/** Further configs in the snapshot. */
+/** Additional configs, to make the snapshot larger. */
 const configs = { count: 3_000, atOnce: 32 };
 const calmMs = 15_000;
 /**
- * The interval at which each of the four writers has to write, whether the last write is finished or not. A delayed
- * write counts from when it was due.
+ * Each of the four writers starts a write at this interval, whether or not the previous one has finished. Latency is
+ * measured from when a write was due.
  */
 const everyMs = 20;
-/** The fewest writes for each measurement, so that the 99th percentile is not a single write. */
+/** The minimum number of writes per measurement, so that the 99th percentile is not a single write. */
 const leastWrites = 500;
 const ratio = 2;
-/** Four nodes, their databases and the clients share the processors. A process may have to wait this long for one. */
+/** Four nodes, their databases and the clients share the CPUs. A process may have to wait this long to be scheduled. */
 const sharedMs = 20;
 const patienceMs = 120_000;
 
@@ -49,30 +49,30 @@ const percentile = (times: readonly number[], part: number): number =>
   [...times].sort((a, b) => a - b)[Math.floor(times.length * part)] ?? NaN;
 
 /**
- * In production the joining node has its own machine. Here it and its database only get the processor time that the
- * leader does not need.
+ * In production the joining node has its own machine. Here, it and its database get only the CPU time that the leader
+ * does not need.
  */
 function behindTheOthers({ pid }: ClusterNode): void {
   if (pid !== undefined) setPriority(pid, constants.priority.PRIORITY_LOW);
 }
 
-/** Starts a process that waits to join. The measurement does not include its start. */
+/** Starts a node that waits to join, so that its startup is not part of the measurement. */
 async function aWaitingNode(cluster: ClusterOfProcesses, id: string): Promise<ClusterNode> {
   const node = await cluster.add(id, { CLUSTER_JOIN: '127.0.0.1:1', LOG_LEVEL: 'info' });
   await node.spawn();
   behindTheOthers(node);
-  await eventually('it waits', () => /not taken in yet/.test(node.log));
+  await eventually('it waits', () => /not added to the cluster yet/.test(node.log));
   return node;
 }
 
 async function takeIn(cluster: ClusterOfProcesses, leader: ClusterNode, node: ClusterNode): Promise<void> {
   const body = { id: node.id, raftAddress: node.raftAddress, apiAddress: node.url };
   const reply = await cluster.admin.send(leader.url, 'POST', '/v1/cluster/members', { body, timeoutMs: patienceMs });
-  // Joining may take longer than a request, and continues after it.
+  // Joining may outlast the request, and continues in the background.
   const isDecided = reply.type === 'answer' && (reply.status === 200 || codeOf(reply) === 'outcome-unknown');
   if (!isDecided) throw new Error(replyText(reply));
   await eventually(
-    'it votes',
+    'it is a voter',
     async () => {
       const members = (await cluster.status(leader))?.members ?? [];
       return members.some(({ id, role }) => id === node.id && role === 'voter');
@@ -81,7 +81,7 @@ async function takeIn(cluster: ClusterOfProcesses, leader: ClusterNode, node: Cl
   );
 }
 
-it(`a node joins by snapshot and log under load, and the leader's writes take no more than ${ratio} times as long`, () =>
+it(`a node joins by snapshot and log under load, and slows the leader's writes by at most a factor of ${ratio}`, () =>
   withCluster({ size: 3 }, async (cluster) => {
     const place = await aPlace(cluster.admin, 'joined', ['one', 'two', 'three', 'four']);
     await fillTheState(cluster, place.projectId, place.schemaId);
@@ -97,11 +97,11 @@ it(`a node joins by snapshot and log under load, and the leader's writes take no
     const began = performance.now();
     await takeIn(cluster, leader, fourth);
     const joinedMs = performance.now() - began;
-    // The measurement includes writes that were due before its end, and none that were due later.
+    // Include the writes that were due before the join finished, and none due later.
     await Promise.all(writers.map((writer) => writer.pause()));
     const during = took();
     expect(await verifiedWriters(writers)).toEqual([]);
-    await cluster.logged(fourth, 'the state was replaced by a snapshot of the leader');
+    await cluster.logged(fourth, 'state replaced by a snapshot from the leader');
     await cluster.converged();
     const [p99Before, p99During] = [percentile(before, 0.99), percentile(during, 0.99)];
     console.log(

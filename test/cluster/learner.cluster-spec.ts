@@ -9,7 +9,7 @@ import type { ClusterOfProcesses } from './processes/cluster-of-processes';
 import { withCluster } from './processes/cluster-of-processes';
 import type { ClusterStatus } from './processes/cluster-status';
 
-/** Long enough: a joining voter gets its vote within a second of catching up. */
+/** Long enough to detect a promotion, because a joining voter is promoted within a second of catching up. */
 const calmMs = 5_000;
 
 async function aLearner(cluster: ClusterOfProcesses): Promise<ClusterNode> {
@@ -25,7 +25,7 @@ async function rolesIn(cluster: ClusterOfProcesses): Promise<Readonly<Record<str
 const withLearner = { 'node-1': 'voter', 'node-2': 'voter', 'node-3': 'voter', 'node-4': 'learner' };
 
 describe('a node that joins as a learner', () => {
-  it('serves reads and watches, takes writes, does not vote by itself, and votes when an administrator wants it', () =>
+  it('serves reads and watches, accepts writes, and becomes a voter only when an administrator promotes it', () =>
     withCluster({ size: 3 }, async (cluster) => {
       const place = await aPlace(cluster.admin, 'learner', ['one', 'two']);
       const formed = cluster.nodes.map(({ url }) => url);
@@ -46,7 +46,7 @@ describe('a node that joins as a learner', () => {
       await Promise.all(readers.map((reader) => reader.stop()));
       expect(readers.flatMap(({ failures }) => failures)).toEqual([]);
       expect(await verifiedWriters(writers)).toEqual([]);
-      await eventually('the watcher was told all', () => {
+      await eventually('the watcher is up to date', () => {
         watcher.readEvents();
         return writers.every(({ key, acknowledged }) => watcher.versions.get(key) === acknowledged + 1);
       });
@@ -67,7 +67,7 @@ describe('a node that joins as a learner', () => {
       await cluster.converged();
     }));
 
-  it('does not count: with it and one of three voters gone the others go on, and it comes back as what it was', () =>
+  it('does not count toward the quorum, and is still a learner after a restart', () =>
     withCluster({ size: 3 }, async (cluster) => {
       const place = await aPlace(cluster.admin, 'counted', ['one']);
       const learner = await aLearner(cluster);
@@ -77,17 +77,17 @@ describe('a node that joins as a learner', () => {
       await learner.kill();
       const killed = await cluster.leader();
       await killed.kill();
-      // Two of three voters are a majority, but two of four would be none.
+      // Two of three voters are a majority, whereas two of four would not be.
       await Promise.all(writers.map((writer) => writer.next()));
       expect(await rolesIn(cluster)).toEqual(withLearner);
       await Promise.all([learner, killed].map((node) => node.start()));
       expect(await verifiedWriters(writers)).toEqual([]);
       await cluster.converged();
       expect(await rolesIn(cluster)).toEqual(withLearner);
-      // A learner cannot replace a voter: with it and one of three voters, nothing can be decided.
+      // A learner cannot replace a voter: together with one of three voters, there is no quorum.
       const [kept, ...lost] = cluster.nodes.filter((node) => node !== learner) as [ClusterNode, ...ClusterNode[]];
       await Promise.all(lost.map((node) => node.kill()));
-      await eventually('no leader is left', async () => (await cluster.status(learner))?.leaderId === null);
+      await eventually('there is no leader', async () => (await cluster.status(learner))?.leaderId === null);
       await wait(calmMs);
       const statuses = await cluster.statuses([kept, learner]);
       expect(statuses.filter(({ role }) => role === 'leader')).toEqual([]);

@@ -1,14 +1,14 @@
 import { firstSeed, runHistory } from './history-run';
 import { everyFault, faultsOfOne } from './nemesis/schedule';
 
-/** Runs are shorter with five nodes, and there are more of them with three, unless the variables say otherwise. */
+/** By default, five-node runs are shorter and there are more three-node runs. */
 const lengthOf = (size: number): number => Number(process.env.CLUSTER_SECONDS ?? (size === 5 ? 15 : 30));
 const runsOf = (size: number): number => Number(process.env.CLUSTER_RUNS ?? (size === 3 ? 3 : 1));
 
 /** `CLUSTER_SIZES=1` tests only single nodes. */
 const sizes = (process.env.CLUSTER_SIZES ?? '1,3,5').split(',').map(Number);
 
-describe.each(sizes)('the history of clients of %i nodes under faults', (size) => {
+describe.each(sizes)('the client history of %i nodes under faults', (size) => {
   const faults = size === 1 ? faultsOfOne : everyFault;
   const lengthMs = lengthOf(size) * 1_000;
   const seeds = Array.from({ length: runsOf(size) }, (_, n) => firstSeed + n);

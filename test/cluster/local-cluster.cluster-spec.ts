@@ -27,7 +27,7 @@ const isReady = (number: number): Promise<boolean> =>
 
 const lives = (processId: number): boolean => runningProcess(processId)?.zombie === false;
 
-/** The program of `npm run cluster`, in its own folder and process group, as if a shell had started it. */
+/** Runs `npm run cluster` in its own directory and process group, as a shell would. */
 class LocalCluster {
   output = '';
   readonly #child: ChildProcess;
@@ -45,9 +45,9 @@ class LocalCluster {
       stream?.setEncoding('utf8').on('data', (text: string) => (this.output += text));
   }
 
-  /** The process ids of all nodes that were ever started. */
+  /** The PIDs of all nodes started so far. */
   get nodeIds(): readonly number[] {
-    return [...this.output.matchAll(/node-\d \| starts at \S+ \(process (\d+)\)/g)].map(([, id]) => Number(id));
+    return [...this.output.matchAll(/node-\d \| starting at \S+ \(process (\d+)\)/g)].map(([, id]) => Number(id));
   }
 
   get postgresIds(): readonly number[] {
@@ -62,10 +62,10 @@ class LocalCluster {
   }
 
   says(text: string | RegExp): Promise<true> {
-    return eventually(`it says ${String(text)}`, (seen) => seen(this.output).search(text) >= 0, startMs);
+    return eventually(`it prints ${String(text)}`, (seen) => seen(this.output).search(text) >= 0, startMs);
   }
 
-  /** Signals the whole process group, because a terminal also signals the nodes. */
+  /** Signals the whole process group, as a terminal does. */
   async interrupt(): Promise<number | null> {
     const exited = once(this.#child, 'exit') as Promise<[number | null]>;
     process.kill(-(this.#child.pid ?? 0), 'SIGINT');
@@ -79,9 +79,13 @@ class LocalCluster {
 }
 
 describe.each([
-  { typed: 'npm run cluster', given: [], passwordFile: /\S*data\/cluster\/node-[123]\/admin-password/ },
-  { typed: 'npm run cluster -- --database', given: ['--database'], passwordFile: /\S*data\/replicas\/admin-password/ },
-])('$typed', ({ given, passwordFile }) => {
+  { command: 'npm run cluster', given: [], passwordFile: /\S*data\/cluster\/node-[123]\/admin-password/ },
+  {
+    command: 'npm run cluster -- --database',
+    given: ['--database'],
+    passwordFile: /\S*data\/replicas\/admin-password/,
+  },
+])('$command', ({ given, passwordFile }) => {
   let directory: string;
   let cluster: LocalCluster;
 
@@ -98,7 +102,7 @@ describe.each([
     rmSync(directory, { recursive: true, force: true, maxRetries: 20, retryDelay: 250 });
   });
 
-  it('starts three nodes, and says of each line whose it is', async () => {
+  it('starts three nodes and prefixes each output line with its source', async () => {
     await cluster.says('The cluster is ready');
     expect(await Promise.all(numbers.map(isReady))).toEqual([true, true, true]);
     expect(cluster.nodeIds).toHaveLength(3);
@@ -111,14 +115,14 @@ describe.each([
     );
   });
 
-  it('gives all nodes one encryption key', async () => {
+  it('gives all nodes the same encryption key', async () => {
     for (const number of numbers)
       await cluster.says(new RegExp(`^node-${number} \\| info +encryption keys: No stored value is encrypted`, 'm'));
   });
 
-  it('kills and starts a node that is named', async () => {
+  it('kills and starts a node by number', async () => {
     cluster.type('kill 2');
-    await cluster.says(/^node-2 \| has ended \(SIGKILL\)$/m);
+    await cluster.says(/^node-2 \| exited \(SIGKILL\)$/m);
     expect(await isReady(2)).toBe(false);
     cluster.type('start 2');
     const hasStarted = (seen: (output: string) => string): Promise<boolean> => {
@@ -129,12 +133,12 @@ describe.each([
     expect(cluster.nodeIds).toHaveLength(4);
   });
 
-  it('ends them all with Ctrl-C, and leaves no process', async () => {
+  it('stops all nodes on Ctrl-C and leaves no process behind', async () => {
     expect(cluster.postgresIds.length).toBeGreaterThan(3);
     expect(await cluster.interrupt()).toBe(0);
-    // A node that does not stop in time ends with 1.
+    // A node that does not stop in time exits with 1.
     for (const number of numbers)
-      expect(cluster.output).toMatch(new RegExp(`^node-${number} \\| has ended \\(exit code 0\\)$`, 'm'));
+      expect(cluster.output).toMatch(new RegExp(`^node-${number} \\| exited \\(exit code 0\\)$`, 'm'));
     expect(cluster.nodeIds.filter(lives)).toEqual([]);
     expect(cluster.postgresIds).toEqual([]);
   });

@@ -10,13 +10,13 @@ import type { ClusterNode } from './processes/cluster-node';
 import { withCluster } from './processes/cluster-of-processes';
 import type { ClusterStatus } from './processes/cluster-status';
 
-/** Runs the operator's command with the environment of the node. */
+/** Runs the `recover` command with the node's environment. */
 const recover = async (node: ClusterNode, ...given: readonly string[]) =>
   new OperatorCommand('recover', given, await node.environment()).ended;
 
 const sha256 = (bytes: Buffer): string => createHash('sha256').update(bytes).digest('hex');
 
-/** Everything that the command could change: the files of the log, and the owner and the position of the database. */
+/** Captures everything that the command could change: the log files, and the database's owner and position. */
 async function whatItHolds(node: ClusterNode): Promise<object> {
   const log = join(node.dataDir, 'log');
   const files = readdirSync(node.dataDir).sort();
@@ -28,21 +28,21 @@ async function whatItHolds(node: ClusterNode): Promise<object> {
   return { files, segments, meta, members };
 }
 
-/** The lines by which an operator decides. */
+/** The warnings that an operator needs in order to decide. */
 const warnings = (kept: string, lost: readonly string[], lastIndex: number): readonly string[] => [
-  'If it can be brought back, bring it back: then nothing is lost.',
-  'What can be lost:',
-  `every write after index ${lastIndex}: the others may have acknowledged writes that ${kept} never received`,
-  'every write that this node never stored',
-  'Run this on the node with the greatest last term, and among those the greatest last index.',
-  'What can come into being:',
-  `entries that ${kept} stored and no majority ever acknowledged are kept`,
-  `${lost.join(', ')}: never start them again as they are.`,
+  'If you can restart enough nodes, do that instead: it loses nothing.',
+  'What may be lost:',
+  `writes after index ${lastIndex}: other nodes may have acknowledged writes that ${kept} never received`,
+  'any other write that this node never stored',
+  'Run this on the node with the highest last term and, among those, the highest last index.',
+  'What may appear:',
+  `entries that ${kept} stored but that never reached a quorum are kept`,
+  `${lost.join(', ')}: do not restart these nodes with their old data.`,
 ];
-const howToGoOn = 'Nothing was changed. To go on: npm run recover -- --yes';
+const howToGoOn = 'Nothing was changed. To proceed, run: npm run recover -- --yes';
 
 describe('a lost quorum', () => {
-  it('is given up by an explicit command on the node that is left, and the cluster grows again from it', () =>
+  it('is recovered with an explicit command on the surviving node, and the cluster can grow again', () =>
     withCluster({ size: 3 }, async (cluster) => {
       const place = await aPlace(cluster.admin, 'quorum', ['one', 'two']);
       const writers = await startedWriters(cluster.admin, place, () => cluster.running.map(({ url }) => url));
@@ -67,13 +67,13 @@ describe('a lost quorum', () => {
         lastIndex,
       );
       const unsaidIn = (output: string) => warned.filter((warning) => !output.includes(warning));
-      expect({ code: looked.code, unsaid: unsaidIn(looked.output) }).toEqual({ code: 0, unsaid: [] });
+      expect({ code: looked.code, missing: unsaidIn(looked.output) }).toEqual({ code: 0, missing: [] });
       expect(looked.output).toContain(howToGoOn);
       expect(looked.output).not.toContain('Done.');
       expect(lastIndex).toBeGreaterThanOrEqual(acknowledged);
       expect(await whatItHolds(kept)).toEqual(before);
       const done = await recover(kept, '--yes');
-      expect({ code: done.code, unsaid: unsaidIn(done.output) }).toEqual({ code: 0, unsaid: [] });
+      expect({ code: done.code, missing: unsaidIn(done.output) }).toEqual({ code: 0, missing: [] });
       expect(done.output).toContain(`Done. ${kept.id} is the only voter of the new cluster`);
       expect(await whatItHolds(kept)).not.toEqual(before);
       await kept.start();
@@ -81,7 +81,7 @@ describe('a lost quorum', () => {
       expect(members.map(({ id, role }) => [id, role])).toEqual([[kept.id, 'voter']]);
       for (const writer of writers) writer.start();
       for (const id of ['node-4', 'node-5']) await (await cluster.join(id)).start();
-      await eventually('three vote', async () => {
+      await eventually('there are three voters', async () => {
         const status = (await cluster.admin.do('GET', '/v1/cluster')) as unknown as ClusterStatus;
         return status.members.filter(({ role }) => role === 'voter').length === 3;
       });

@@ -11,7 +11,7 @@ import type { ClusterStatus } from './processes/cluster-status';
 import { membersOf } from './processes/members-of';
 import { storedRows } from './processes/stored-rows';
 
-/** Several election time-outs: long enough for a node that could disturb the others to do so. */
+/** Several election timeouts: long enough for a disruptive node to cause an election. */
 const calmMs = 5_000;
 
 async function writersOn(cluster: ClusterOfProcesses, nodes = cluster.nodes): Promise<readonly RetryingWriter[]> {
@@ -24,7 +24,7 @@ async function leadership(cluster: ClusterOfProcesses): Promise<Pick<ClusterStat
   return { term: status?.term ?? 0, leaderId: status?.leaderId ?? null };
 }
 
-/** The records of the audit trail about a member, newest first. All nodes must have the same. */
+/** Returns the audit records about a node, newest first, and checks that all nodes agree on them. */
 async function recorded(cluster: ClusterOfProcesses, nodes: readonly ClusterNode[], id: string): Promise<unknown> {
   const trailOf = async ({ url }: ClusterNode, command: string): Promise<readonly AuditRecord[]> => {
     const reply = await cluster.admin.send(url, 'GET', `/v1/audit?command=member.${command}`);
@@ -53,7 +53,7 @@ const without = (cluster: ClusterOfProcesses, node: ClusterNode): readonly Clust
   cluster.nodes.filter((other) => other !== node);
 
 describe('membership', () => {
-  it('a removed node that keeps calling disturbs nobody, on its old disk neither', () =>
+  it('a removed node does not disrupt the cluster, even after restarting with its old data', () =>
     withCluster({ size: 3 }, async (cluster) => {
       const removed = await theFollower(cluster);
       const others = without(cluster, removed);
@@ -74,7 +74,7 @@ describe('membership', () => {
       await cluster.converged(others);
     }));
 
-  it('a node that was removed while it was down disturbs nobody and learns of it', () =>
+  it('a node that was removed while down learns of it and does not disrupt the cluster', () =>
     withCluster({ size: 3 }, async (cluster) => {
       const removed = await theFollower(cluster);
       const others = without(cluster, removed);
@@ -82,7 +82,7 @@ describe('membership', () => {
       const leader = await cluster.leader();
       const other = others.find((node) => node !== leader) as ClusterNode;
       await removed.kill();
-      await wait(calmMs); // the leader misses it
+      await wait(calmMs); // Let the leader notice that the node is down.
       const needed = await cluster.admin.send(leader.url, 'DELETE', `/v1/cluster/members/${other.id}`);
       expect(needed).toMatchObject({ status: 409, body: { code: 'quorum-at-risk' } });
       const transfer = { body: { to: removed.id } };
@@ -91,8 +91,8 @@ describe('membership', () => {
       await cluster.admin.do('DELETE', `/v1/cluster/members/${removed.id}`);
       const before = await leadership(cluster);
       await removed.spawn();
-      await eventually('it knows', () =>
-        removed.log.includes(`The node ${removed.id} was removed from its cluster and serves no more.`),
+      await eventually('it logs its removal', () =>
+        removed.log.includes(`Node ${removed.id} was removed from its cluster and has stopped serving.`),
       );
       await wait(calmMs);
       expect(await leadership(cluster)).toEqual(before);
@@ -108,13 +108,13 @@ describe('membership', () => {
       await wiped.kill();
       await wiped.wipe();
       await wiped.spawn();
-      await eventually('it says that it must rejoin', () => /rejoin|CLUSTER_JOIN/i.test(wiped.log));
+      await eventually('it logs that it must rejoin', () => /rejoin|CLUSTER_JOIN/i.test(wiped.log));
       expect(await wiped.isReady()).toBe(false);
-      // With the vote of the wiped node, the remaining one would have a majority.
+      // If the wiped node voted, the remaining node would have a majority.
       await down.kill();
       if (!wiped.isRunning) await wiped.spawn();
       const statuses = async (): Promise<readonly ClusterStatus[]> => cluster.statuses([kept, wiped]);
-      await eventually('the last one has no leader', async () =>
+      await eventually('the remaining node has no leader', async () =>
         (await statuses()).some(({ nodeId, leaderId }) => nodeId === kept.id && leaderId === null),
       );
       for (const until = performance.now() + calmMs; performance.now() < until; await wait(100))
@@ -127,7 +127,7 @@ describe('membership', () => {
       await cluster.converged([kept, down]);
     }));
 
-  it('a node that comes back under another address is found by the others', () =>
+  it('the other nodes find a node that restarts at a new address', () =>
     withCluster({ size: 3 }, async (cluster) => {
       const moved = await theFollower(cluster);
       const writers = await writersOn(cluster, without(cluster, moved));
@@ -142,20 +142,19 @@ describe('membership', () => {
       });
       expect(await verifiedWriters(writers)).toEqual([]);
       await cluster.converged();
-      // It can lead, which proves that the others connect to its new address.
+      // It can become the leader, which proves that the others connect to its new address.
       await cluster.admin.do('POST', '/v1/cluster/leader/transfer', { to: moved.id });
-      await eventually('it leads', async () => (await cluster.leaderNow()) === moved);
+      await eventually('it is the leader', async () => (await cluster.leaderNow()) === moved);
     }));
 
-  it('nodes that all come back under other addresses find each other by CLUSTER_PEERS', () =>
+  it('nodes that all restart at new addresses find each other through CLUSTER_PEERS', () =>
     withCluster({ size: 3 }, async (cluster) => {
       const writers = await writersOn(cluster);
       await Promise.all(writers.map((writer) => writer.next()));
       await Promise.all(writers.map((writer) => writer.pause()));
       await Promise.all(cluster.nodes.map((node) => node.kill()));
       for (const { id } of cluster.nodes) await cluster.move(id);
-      // All nodes move at the same time, so nobody knows the new addresses. Each node has to be told those of all
-      // others.
+      // All nodes move at once, so none knows the new addresses. Each must be configured with all of them.
       await Promise.all(cluster.nodes.map((node) => node.start()));
       await eventually('the cluster knows the new addresses', async () => {
         const { members } = (await cluster.admin.do('GET', '/v1/cluster')) as unknown as ClusterStatus;
@@ -175,7 +174,7 @@ describe('membership', () => {
       await dead.kill();
       const fresh = await cluster.join('node-4');
       await fresh.start();
-      await eventually('the new node votes', async () => (await membersOf(cluster))['node-4'] === 'voter');
+      await eventually('the new node is a voter', async () => (await membersOf(cluster))['node-4'] === 'voter');
       await cluster.admin.do('DELETE', `/v1/cluster/members/${dead.id}`);
       const living = without(cluster, dead);
       expect(await membersOf(cluster)).toEqual(Object.fromEntries(living.map(({ id }) => [id, 'voter'])));
@@ -198,7 +197,7 @@ describe('membership', () => {
       for (const other of others) expect(other).toEqual(first);
     }));
 
-  it('a machine that lost its disk comes back at its old address under a new name', () =>
+  it('a machine that lost its disk rejoins at its old address with a new node ID', () =>
     withCluster({ size: 3 }, async (cluster) => {
       const emptied = await theFollower(cluster);
       const writers = await writersOn(cluster, without(cluster, emptied));
@@ -206,7 +205,7 @@ describe('membership', () => {
       await emptied.kill();
       await emptied.wipe();
       await emptied.start({ NODE_ID: 'node-2b', CLUSTER_PEERS: undefined, CLUSTER_JOIN: everybody });
-      await eventually('it votes', async () => (await membersOf(cluster))['node-2b'] === 'voter');
+      await eventually('it is a voter', async () => (await membersOf(cluster))['node-2b'] === 'voter');
       await cluster.admin.do('DELETE', `/v1/cluster/members/${emptied.id}`);
       const names = [...without(cluster, emptied).map(({ id }) => id), 'node-2b'].sort();
       expect(await membersOf(cluster)).toEqual(Object.fromEntries(names.map((id) => [id, 'voter'])));
@@ -214,7 +213,7 @@ describe('membership', () => {
       await cluster.converged();
     }));
 
-  it('any node leaves when it is asked to under load, the leader too, and no client notices', () =>
+  it('any node, including the leader, can be removed under load without client errors', () =>
     withCluster({ size: 4 }, async (cluster) => {
       const writers = await writersOn(cluster);
       const leader = await cluster.leader();

@@ -8,7 +8,7 @@ import type { ClusterNode } from './processes/cluster-node';
 import type { ClusterOfProcesses } from './processes/cluster-of-processes';
 import { withCluster } from './processes/cluster-of-processes';
 
-/** The REQUEST_TIMEOUT of these nodes, and the most time that an answer may take. */
+/** The nodes' REQUEST_TIMEOUT, and the longest that a response may take. */
 const timeoutMs = 2_000;
 const boundMs = timeoutMs + 1_500;
 
@@ -19,16 +19,16 @@ interface Side {
   readonly configs: string;
 }
 
-/** Measures how long it took, without the time in which other processes used the machine. */
+/** Measures the response time, excluding time lost to other processes on the machine. */
 async function timed(ask: Promise<Reply>): Promise<{ answer: Answer; tookMs: number; endedAt: number }> {
   const [began, stalled] = [performance.now(), stalledMs()];
   const answer = await ask;
-  if (answer.type !== 'answer') throw new Error(`no answer: ${replyText(answer)}`);
+  if (answer.type !== 'answer') throw new Error(`no response: ${replyText(answer)}`);
   const endedAt = performance.now();
   return { answer, tookMs: endedAt - began - (stalledMs() - stalled), endedAt };
 }
 
-/** The age of the state that the answer reports. */
+/** The state age that the response reports. */
 const ageIn = ({ headers }: Answer): number => Number(headers['x-config-age']);
 
 const seen = ({ status, body }: Answer): object => ({ status, code: body['code'] });
@@ -44,11 +44,11 @@ async function behavesAsMinority({ cluster, cutOff, others, configs }: Side): Pr
   const { admin } = cluster;
   const ask = (node: ClusterNode, method: string, query: string, body?: unknown): Promise<Reply> =>
     admin.send(node.url, method, `${configs}/shared${query}`, { body, timeoutMs: 10_000 });
-  // Before the node knows that it is alone, a write may already be in its log. A read cannot be confirmed.
+  // Before the node notices the partition, a write may already be in its log, but a read cannot be confirmed.
   const first = await timed(ask(cutOff, 'PUT', '', { content: { at: 'minority' }, expectedVersion: 1 }));
   expect([503, 504]).toContain(first.answer.status);
   expect(first.tookMs).toBeLessThan(boundMs);
-  await eventually('it knows no leader', async () => (await cluster.status(cutOff))?.leaderId === null);
+  await eventually('it has no leader', async () => (await cluster.status(cutOff))?.leaderId === null);
   await refusesInTime(ask(cutOff, 'GET', ''), ['no-leader', 'timeout']);
   await refusesInTime(ask(cutOff, 'PUT', '', { content: {}, expectedVersion: 1 }), ['no-leader', 'timeout']);
   expect(await cutOff.isReady()).toBe(false);
@@ -59,7 +59,7 @@ async function behavesAsMinority({ cluster, cutOff, others, configs }: Side): Pr
   const [majority] = others as [ClusterNode];
   const written = await timed(ask(majority, 'PUT', '', { content: { at: 'majority' }, expectedVersion: 1 }));
   expect(seen(written.answer)).toEqual({ status: 200, code: undefined });
-  // The state of the node is old, and the answer says how old.
+  // The node's state is stale, and the response reports its age.
   const knownMs = performance.now() - written.endedAt;
   const local = await timed(ask(cutOff, 'GET', '?consistency=local'));
   expect(local.answer).toMatchObject({ status: 200, body: { version: 1, content: { at: 'first' } } });
@@ -75,9 +75,9 @@ async function behavesAsMinority({ cluster, cutOff, others, configs }: Side): Pr
   expect(future.tookMs).toBeLessThan(boundMs);
 }
 
-describe('a node cut off from the two others', () => {
+describe('a node partitioned from the other two', () => {
   it.each(['leader', 'follower'])(
-    'refuses what needs the cluster in bounded time, and converges when it is healed (a %s)',
+    'rejects requests that need a quorum in bounded time, and converges after healing (%s)',
     (role) =>
       withCluster({ size: 3, variables: { REQUEST_TIMEOUT: `${timeoutMs}ms` } }, async (cluster) => {
         const place = await aPlace(cluster.admin, 'divided', []);
@@ -93,7 +93,7 @@ describe('a node cut off from the two others', () => {
         const terms = (await cluster.statuses(others)).map(({ term }) => term);
         cluster.links.healAll();
         const healed = await cluster.converged();
-        // The elections that it started alone did not disturb the majority when it came back (PreVote).
+        // Thanks to PreVote, the elections that it started alone do not disrupt the majority when it returns.
         expect(healed.map(({ term }) => term)).toEqual(Array(3).fill(Math.max(...terms)));
         const answer = await cluster.admin.send(cutOff.url, 'GET', `${configs}/shared`);
         expect(answer).toMatchObject({ status: 200, body: { version: 2, content: { at: 'majority' } } });

@@ -3,15 +3,15 @@ import type { ClusterNode } from './processes/cluster-node';
 import { withCluster } from './processes/cluster-of-processes';
 import { membersOf } from './processes/members-of';
 
-describe('moving', () => {
-  it('a node alone moves to another machine: it cannot go before the new one votes', () =>
+describe('moving a standalone node to another machine', () => {
+  it('allows removing the old node only once the new one is a voter', () =>
     withCluster({ size: 1 }, async (cluster) => {
       const [old] = cluster.nodes as [ClusterNode];
       await cluster.admin.do('POST', '/v1/projects', { name: 'kept' });
       const fresh = await cluster.join('node-2');
       await fresh.spawn();
-      await eventually('it is taken in', async () => 'node-2' in (await membersOf(cluster)));
-      await eventually('the old one may go', async () => {
+      await eventually('the new node has joined', async () => 'node-2' in (await membersOf(cluster)));
+      await eventually('the old node can be removed', async () => {
         const reply = await cluster.admin.send(old.url, 'DELETE', `/v1/cluster/members/${old.id}`);
         if (reply.type === 'answer' && reply.status === 200) return true;
         expect(reply).toMatchObject({ status: 409, body: { code: 'last-voter' } });

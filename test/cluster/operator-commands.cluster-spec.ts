@@ -18,8 +18,8 @@ async function logIn(node: ClusterNode, password: string): Promise<unknown> {
   return reply.type === 'answer' ? reply.status : reply.type;
 }
 
-describe('a command on the machine of one of three nodes', () => {
-  it('gives a forgotten password anew, wherever the leader is', () =>
+describe('operator commands on one of three nodes', () => {
+  it('reset a password from a follower', () =>
     withCluster({ size: 3 }, async (cluster) => {
       const [follower] = await cluster.followers();
       const variables = { DATA_DIR: follower?.dataDir };
@@ -31,7 +31,7 @@ describe('a command on the machine of one of three nodes', () => {
 
   itUnless(
     withoutRelease('0.1.0'),
-    'lets a node that was upgraded go back to the first release, as long as another runs it',
+    'downgrade an upgraded node to the first release while other nodes still run it',
     async () => {
       const builds = mkdtempSync(join(fastDirectory(), 'config-guardian-builds-'));
       try {
@@ -50,7 +50,7 @@ describe('a command on the machine of one of three nodes', () => {
 
           node.runs(first);
           await node.spawn();
-          await eventually('the first release ends', () => !node.isRunning);
+          await eventually('the first release exits', () => !node.isRunning);
           const [, names = ''] = /migrated by a newer build \(([^)]*)\)/.exec(node.log) ?? [];
           const newer = names.split(', ');
           expect(newer.length).toBeGreaterThan(2);

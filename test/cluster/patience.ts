@@ -1,2 +1,4 @@
-/** The limit for hanging work. It is long, because other work on the machine may make a cluster ten times slower. */
+/**
+ * The timeout for detecting a hang. It is generous, because other load on the machine can slow a cluster down tenfold.
+ */
 export const patienceMs = 300_000;

@@ -18,11 +18,11 @@ import type { ClusterOfProcesses } from './processes/cluster-of-processes';
 import { withCluster } from './processes/cluster-of-processes';
 
 const seed = Number(process.env.CLUSTER_SEED ?? Date.now() % 1_000_000);
-/** While the old leader is cut off and another one takes writes. */
+/** How long the old leader stays partitioned while a new one accepts writes. */
 const dividedMs = 1_200;
 const clients = 12;
 
-/** Cuts the leader off from the others, and returns all failures that clients saw meanwhile. */
+/** Partitions the leader from the other nodes, and returns all violations that clients saw in the meantime. */
 async function wrongAroundACut(cluster: ClusterOfProcesses, round: number): Promise<readonly string[]> {
   const place = await aPlace(cluster.admin, `cut ${round}`, ['alpha', 'beta']);
   const chance = new Chance(seed + round);
@@ -32,7 +32,7 @@ async function wrongAroundACut(cluster: ClusterOfProcesses, round: number): Prom
   await wait(500);
   cluster.links.partition([leader.id]);
   // On a busy machine the election takes longer.
-  await eventually('another node leads', async () => ![undefined, leader].includes(await cluster.leaderNow()));
+  await eventually('there is a new leader', async () => ![undefined, leader].includes(await cluster.leaderNow()));
   await wait(dividedMs);
   cluster.links.healAll();
   await cluster.leader();
@@ -40,22 +40,23 @@ async function wrongAroundACut(cluster: ClusterOfProcesses, round: number): Prom
   return failures;
 }
 
-describe('a leader that is cut off', () => {
+describe('the checker, with a partitioned leader,', () => {
   let directory: string;
   beforeAll(() => void (directory = mkdtempSync(join(fastDirectory(), 'config-guardian-builds-'))));
   afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
   it.each([
-    ['serves reads without the round that confirms them', unconfirmedReads, 'not linearizable'],
-    ['does so before Express alone', unconfirmedFastReads, 'not linearizable'],
-    ['does so in its read workers alone', unconfirmedWorkers, 'not linearizable'],
-    ['does not look at maxStaleness', unboundedStaleness, 'older than'],
-  ])('is caught by the checker in a build that %s', (_what, plant, wanted) => {
+    ['serves reads without a confirmation round', unconfirmedReads, 'not linearizable'],
+    ['skips the confirmation only on the fast path', unconfirmedFastReads, 'not linearizable'],
+    ['skips the confirmation only in read workers', unconfirmedWorkers, 'not linearizable'],
+    ['ignores maxStaleness', unboundedStaleness, 'older than'],
+  ])('catches a build that %s', (_what, plant, wanted) => {
     const entry = writePlanted(directory, plant);
     return withCluster({ size: 3, entryOf: () => entry, variables: plant.variables ?? {} }, async (cluster) => {
       let found: string | undefined;
       let rounds = 0;
-      // Only this failure proves that the checker works. Such a build also refuses some writes, which proves nothing.
+      // Only the expected violation proves that the checker works. A mutated build also rejects some writes, which
+      // proves nothing.
       while (found === undefined && rounds < 15) {
         const wrong = await wrongAroundACut(cluster, (rounds += 1));
         found = wrong.find((failure) => failure.includes(wanted));
@@ -65,7 +66,7 @@ describe('a leader that is cut off', () => {
     });
   });
 
-  it('is not needed to catch a build that writes the items of a changeset one by one', () => {
+  it('catches a build that writes changeset items one at a time, even without a partition', () => {
     const entry = writePlanted(directory, changesetsItemByItem);
     return withCluster({ size: 3, entryOf: () => entry }, async (cluster) => {
       const place = await aPlace(cluster.admin, 'item by item', ['alpha', 'beta', 'gamma', 'delta', 'epsilon']);
@@ -73,13 +74,13 @@ describe('a leader that is cut off', () => {
       const { recorder } = workload;
       workload.start();
       for (const operation of ['update', 'create', 'delete']) {
-        const found = await eventually(`somebody reads half of what a changeset did by ${operation}`, () => {
+        const found = await eventually(`a read sees part of a changeset's ${operation} items`, () => {
           const { wholeReads, changesets, deletions } = recorder;
           const alike = changesets.map((changeset) => ({
             ...changeset,
             items: changeset.items.filter((item) => item.operation === operation),
           }));
-          return checkWholeReads(wholeReads, alike, deletions).find((fault) => fault.startsWith('half'));
+          return checkWholeReads(wholeReads, alike, deletions).find((fault) => fault.startsWith('part of'));
         });
         console.log(`seed ${seed}, ${recorder.changesets.length} changesets: ${found}`);
       }
@@ -87,7 +88,7 @@ describe('a leader that is cut off', () => {
     });
   });
 
-  it('answers no read wrongly in this build', () =>
+  it('finds no violations in the unmodified build', () =>
     withCluster({ size: 3 }, async (cluster) => {
       for (let round = 1; round <= 3; round += 1) expect(await wrongAroundACut(cluster, round)).toEqual([]);
     }));

@@ -9,14 +9,14 @@ import { withRedis } from './processes/with-redis';
 
 const sum = (counts: readonly number[]): number => counts.reduce((total, count) => total + count, 0);
 
-describeUnless(withoutRedis, 'the limits of three nodes', () => {
+describeUnless(withoutRedis, 'rate limits across three nodes', () => {
   const requests = 200;
   const slice = requests / 20;
   const each = requests + 50;
 
   /**
-   * Returns how many of `each` requests with one API key each node accepted. Throws for any answer but success and
-   * refusal.
+   * Sends `requestsPerNode` requests with one API key to each node, and returns how many each accepted. Fails on any
+   * status other than 200 and 429.
    */
   async function passed(cluster: ClusterOfProcesses): Promise<readonly number[]> {
     const { apiKey } = await aPlace(cluster.admin, randomBytes(6).toString('hex'), []);
@@ -38,7 +38,7 @@ describeUnless(withoutRedis, 'the limits of three nodes', () => {
     );
   }
 
-  /** The number of calls to Redis without an answer in time, of all nodes. */
+  /** Returns the number of failed Redis calls across all nodes. */
   async function unanswered(cluster: ClusterOfProcesses): Promise<number> {
     const texts = await Promise.all(cluster.nodes.map(async ({ url }) => (await fetch(`${url}/metrics`)).text()));
     const lines = texts.flatMap((text) => [
@@ -50,9 +50,9 @@ describeUnless(withoutRedis, 'the limits of three nodes', () => {
     return sum(lines.map(([, count]) => Number(count)));
   }
 
-  /** The number of accepted requests, measured while Redis answered all calls in time. */
+  /** Returns the total number of accepted requests, measured during a period without failed Redis calls. */
   async function passedTogether(cluster: ClusterOfProcesses): Promise<number> {
-    return eventually('Redis answers all calls in time', async () => {
+    return eventually('all Redis calls succeed', async () => {
       const before = await unanswered(cluster);
       const found = await passed(cluster);
       return (await unanswered(cluster)) === before ? sum(found) : undefined;
@@ -67,12 +67,13 @@ describeUnless(withoutRedis, 'the limits of three nodes', () => {
   };
 
   /**
-   * The messages of a node about Redis, in order. On a busy machine Redis may be away more often than it was killed or
-   * paused.
+   * The node's log messages about Redis, in order. On a busy machine, Redis may be unavailable more often than it was
+   * killed or paused.
    */
-  const messagesOf = ({ log }: ClusterNode): readonly string[] => log.match(/Redis is (away|there again)/g) ?? [];
+  const messagesOf = ({ log }: ClusterNode): readonly string[] =>
+    log.match(/Redis is (unavailable|available again)/g) ?? [];
 
-  it('are those of one while Redis answers, and of each alone, with a warning, while it is dead or hangs', () => {
+  it('are shared while Redis is available, and fall back to per-node limits with a warning while it is down or hung', () => {
     const limits = { RATE_LIMIT_READ: String(requests), RATE_LIMIT_ADMIN: '1000000' };
     // One node has read workers.
     const variablesOf = (id: string): Record<string, string> => (id === 'node-3' ? { READ_WORKERS: '2' } : {});
@@ -90,11 +91,11 @@ describeUnless(withoutRedis, 'the limits of three nodes', () => {
       await redis.kill();
       expect(await passed(cluster)).toEqual(cluster.nodes.map(() => requests));
       for (const node of cluster.nodes) expect(await node.isReady()).toBe(true);
-      for (const node of cluster.nodes) await cluster.logged(node, 'Redis is away');
+      for (const node of cluster.nodes) await cluster.logged(node, 'Redis is unavailable');
       await redis.start();
       await areWell(cluster);
       await expectShared();
-      for (const node of cluster.nodes) await cluster.logged(node, 'Redis is there again');
+      for (const node of cluster.nodes) await cluster.logged(node, 'Redis is available again');
 
       redis.pause();
       expect(await passed(cluster)).toEqual(cluster.nodes.map(() => requests));
@@ -102,16 +103,16 @@ describeUnless(withoutRedis, 'the limits of three nodes', () => {
       await areWell(cluster);
       await expectShared();
       for (const node of cluster.nodes) {
-        const said = await eventually('it has said that Redis is there again, twice at least', () => {
+        const said = await eventually('it has logged at least two Redis recoveries', () => {
           const found = messagesOf(node);
           return found.length >= 4 && found.length % 2 === 0 ? found : undefined;
         });
-        // There is one message for each change, and not one for each request.
-        expect(said).toEqual(said.map((_, n) => (n % 2 === 0 ? 'Redis is away' : 'Redis is there again')));
-        expect(node.log).toMatch(/"level":40[^\n]*Redis is away/);
+        // There is one message per transition, not one per request.
+        expect(said).toEqual(said.map((_, n) => (n % 2 === 0 ? 'Redis is unavailable' : 'Redis is available again')));
+        expect(node.log).toMatch(/"level":40[^\n]*Redis is unavailable/);
         expect(node.log).not.toMatch(/"level":(50|60)/);
       }
-      console.log(`a limit of ${requests} over three processes let ${together.join(', ')} pass`);
+      console.log(`a limit of ${requests} across three nodes accepted ${together.join(', ')}`);
     });
   });
 });

@@ -17,14 +17,14 @@ import { withRedis } from './processes/with-redis';
 
 const mirror = { REDIS_MIRROR: 'true' };
 const seed = Number(process.env.CLUSTER_SEED ?? Date.now() % 1_000_000);
-/** `CLUSTER_KILLS` makes the run shorter. */
+/** Set `CLUSTER_KILLS` to shorten the run. */
 const kills = Math.min(10, Number(process.env.CLUSTER_KILLS ?? 10));
 const pauseMs = 3_000;
 
 const shuffledUrls = (cluster: ClusterOfProcesses, chance: Chance) => (): readonly string[] =>
   chance.shuffled(cluster.nodes.map(({ url }) => url));
 
-/** Waits until the mirror is complete, and expects exactly the configs of the API for these projects. */
+/** Waits until the mirror is up to date, and expects it to match the API for these projects. */
 async function expectEqual(cluster: ClusterOfProcesses, redis: RedisServer, ...ids: readonly string[]): Promise<void> {
   await mirrorIsWhole(cluster);
   for (const id of ids) expect(await mirroredOf(redis.client, id)).toEqual(await configsOf(cluster, id));
@@ -38,8 +38,8 @@ async function observed(redis: RedisServer, ...places: readonly ConfigPlace[]): 
 
 const sum = (counts: readonly number[]): number => counts.reduce((total, count) => total + count, 0);
 
-describeUnless(withoutRedis, 'the mirror of three nodes', () => {
-  it(`never goes back while ${kills} leaders are killed or hung, and holds in the end what the nodes hold`, () =>
+describeUnless(withoutRedis, 'the Redis mirror of three nodes', () => {
+  it(`never goes back in time while ${kills} leaders are killed or paused, and ends up matching the nodes`, () =>
     withRedis({ variables: mirror }, async (cluster, redis) => {
       const chance = new Chance(seed);
       const own = await aPlace(cluster.admin, 'own', ['own-1', 'own-2', 'own-3', 'own-4']);
@@ -56,7 +56,7 @@ describeUnless(withoutRedis, 'the mirror of three nodes', () => {
         await wait(chance.between(200, 1_500));
         const leader = await cluster.leader();
         leaders.add(`${leader.id} ${(await cluster.status(leader))?.term}`);
-        // A paused leader continues with changes that it was about to write, although there is another leader.
+        // A paused leader resumes with the changes that it was about to write, even though there is a new leader.
         if (kill % 3 === 2) leader.pause();
         else await leader.kill();
         await Promise.all(writers.map((writer) => writer.next()));
@@ -73,14 +73,15 @@ describeUnless(withoutRedis, 'the mirror of three nodes', () => {
       const notices = sum(observers.map((observer) => observer.notices));
       const acknowledged = sum(writers.map((writer) => writer.acknowledged));
       console.log(
-        `seed ${seed}: ${leaders.size} leaders, ${acknowledged} writes to own keys; ${values} values read from Redis and ${notices} notices heard, none went back`,
+        `seed ${seed}: ${leaders.size} leaders, ${acknowledged} writes to unshared keys; ${values} values read ` +
+          `from Redis and ${notices} notifications received, none out of order`,
       );
       expect(leaders.size).toBeGreaterThan(kills / 2);
       expect(notices).toBeGreaterThan(10 * kills);
       expect(values).toBeGreaterThan(notices);
     }));
 
-  it('is right when the next leader has its state from a snapshot, deletions that it never saw included', () =>
+  it('is correct, including deletions, when the next leader got its state from a snapshot', () =>
     withRedis({ isKept: true, variables: mirror }, async (cluster, redis) => {
       const { admin } = cluster;
       const { projectId, schemaId } = await aPlace(admin, 'kept', []);
@@ -94,7 +95,7 @@ describeUnless(withoutRedis, 'the mirror of three nodes', () => {
 
       const [late] = (await cluster.followers()) as [ClusterNode];
       await late.kill();
-      // The next leader does not know which changes the last one was about to write.
+      // The next leader does not know which changes the previous one was about to write.
       await redis.kill();
       const version = await writeMoreThanTheLogKeeps(admin, { projectId }, 'large', 1);
       await admin.do('PUT', `${configs}/changed`, { content: { at: 'second' }, expectedVersion: 1 });
@@ -104,17 +105,16 @@ describeUnless(withoutRedis, 'the mirror of three nodes', () => {
 
       await late.start();
       await cluster.converged();
-      await cluster.logged(late, 'the state was replaced by a snapshot of the leader');
+      await cluster.logged(late, 'state replaced by a snapshot from the leader');
       await admin.do('POST', '/v1/cluster/leader/transfer', { to: late.id });
-      await eventually(`${late.id} leads`, async () => (await cluster.leaderNow()) === late);
+      await eventually(`${late.id} is the leader`, async () => (await cluster.leaderNow()) === late);
       await redis.start();
       await expectEqual(cluster, redis, projectId);
       expect(Object.keys(await mirroredOf(redis.client, projectId)).sort()).toEqual(
         ['changed', 'large', 'new', 'recreated', 'same'].sort(),
       );
       expect(await mirroredOf(redis.client, gone.projectId)).toEqual({});
-      // It continued from the position of the mirror: without a rebuild, and only with the keys that have changed
-      // since.
+      // It continued from the mirror's position without a rebuild, and wrote only the keys that changed since.
       const reply = await admin.send(late.url, 'GET', '/v1/cluster/mirror');
       expect(reply).toMatchObject({ body: { isWriting: true, rebuilds: 0, writtenChanges: 6 } });
 
@@ -122,9 +122,9 @@ describeUnless(withoutRedis, 'the mirror of three nodes', () => {
       await expectEqual(cluster, redis, projectId);
     }));
 
-  it('comes back by itself when Redis was lost or hung, which no request feels, and is rebuilt by a follower that is told to', () => {
+  it('recovers from a lost or hung Redis without affecting requests, and can be rebuilt by a follower', () => {
     const limits = { RATE_LIMIT_ADMIN: '1000000', RATE_LIMIT_READ: '1000000' };
-    // The long election time keeps a busy machine from disturbing the nodes.
+    // The long election timeout prevents spurious elections on a busy machine.
     return withRedis({ variables: { ...mirror, ...limits, ELECTION_MS: '4000' } }, async (cluster, redis) => {
       const place = await aPlace(cluster.admin, 'undisturbed', ['one', 'two', 'three', 'four']);
       const urls = shuffledUrls(cluster, new Chance(seed));
@@ -151,7 +151,7 @@ describeUnless(withoutRedis, 'the mirror of three nodes', () => {
       }
       expect(await observer?.stop()).toEqual([]);
 
-      // During the writes, the mirror is damaged by hand, and a node that does not lead gets the request to repair it.
+      // Corrupt the mirror while writes continue, and ask a follower to rebuild it.
       await redis.client.hset(`cfg:${place.projectId}:stray`, 'content', '1');
       await redis.client.hset(`cfg-fences:${place.projectId}`, 'stray', '999999999', 'one', '999999999');
       const [follower] = (await cluster.followers()) as [ClusterNode];
@@ -170,7 +170,8 @@ describeUnless(withoutRedis, 'the mirror of three nodes', () => {
       const done = sum([...writers.map((one) => one.acknowledged), ...readers.map((one) => one.answered)]);
       const slowestMs = Math.max(...clients.map((one) => one.slowestMs));
       console.log(
-        `${done} requests while Redis was killed and hung 3 times: none had to be repeated, the slowest took ${Math.round(slowestMs)} ms; ${observer?.values} values read from it`,
+        `${done} requests while Redis was killed and paused 3 times: no retries, slowest ${Math.round(slowestMs)} ` +
+          `ms; ${observer?.values} values read from Redis`,
       );
       expect(sum(clients.map(({ attempts }) => attempts))).toBe(done);
       expect(done).toBeGreaterThan(500);

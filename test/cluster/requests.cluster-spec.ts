@@ -20,7 +20,7 @@ const lengthMs = Number(process.env.CLUSTER_SECONDS ?? 30) * 1_000;
 const clockAhead = join(__dirname, '..', 'support', 'clock-ahead.cjs');
 
 describe('a protected project', () => {
-  it('changes only as several people agree, while nodes and their links fail', () =>
+  it('accepts only authorized changes while nodes and links fail', () =>
     withCluster({ size: 3, variables: { REQUEST_TIMEOUT: '5s' } }, async (cluster) => {
       const { admin } = cluster;
       const place = await aPlace(admin, 'protected', keys);
@@ -33,8 +33,8 @@ describe('a protected project', () => {
       await Promise.all(cluster.nodes.map((one) => one.untilReady()));
       const [node] = cluster.nodes;
       const report = () => trailOf(node!, place.projectId).then(judge);
-      // On a slow machine, people need longer for every kind of change.
-      const { counts, faults } = await eventually('a change for each reason', async (seen) => {
+      // On a slow machine, the users need extra time to make every kind of change.
+      const { counts, faults } = await eventually('there is a change of every kind', async (seen) => {
         const found = seen(await report());
         const { published, emergency, undone } = found.counts;
         return (found.faults.length > 0 || (published > 5 && emergency > 0 && undone > 0)) && found;
@@ -45,12 +45,12 @@ describe('a protected project', () => {
       expect([...faults, ...people.faults, ...(await report()).faults]).toEqual([]);
     }));
 
-  describe('in a build with a way around that', () => {
+  describe('in a build that bypasses protection', () => {
     let directory: string;
     beforeAll(() => void (directory = mkdtempSync(join(fastDirectory(), 'config-guardian-builds-'))));
     afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
-    it.each(plantedWays)('is caught: $name', ({ found, ...plant }) => {
+    it.each(plantedWays)('is caught by the checker: $name', ({ found, ...plant }) => {
       const entry = writePlanted(directory, plant);
       return withCluster({ size: 1, entryOf: () => entry }, async (cluster) => {
         const place = await aPlace(cluster.admin, 'protected', keys);
@@ -73,7 +73,7 @@ interface Waiting {
   readonly key: string;
 }
 
-/** Leaves a request for each config, due in a few seconds by the time of the log. */
+/** Opens a change request for each config, scheduled a few seconds ahead in log time. */
 async function leaveRequests({ admin }: ClusterOfProcesses, due: number): Promise<readonly Waiting[]> {
   const place = await aPlace(admin, 'timed', []);
   const { projectId, schemaId } = place;
@@ -91,8 +91,8 @@ async function leaveRequests({ admin }: ClusterOfProcesses, due: number): Promis
   return waiting;
 }
 
-describe('requests that are due while leaders are killed, with clocks ten minutes apart', () => {
-  it('are published once or not at all, and say which', () => {
+describe('scheduled change requests, with leader kills and clocks ten minutes apart,', () => {
+  it('are published at most once, and report their outcome', () => {
     const clocks: Readonly<Record<string, number>> = { 'node-1': 0, 'node-2': 600_000, 'node-3': -600_000 };
     const variablesOf = (id: string) => ({ CLOCK_AHEAD_MS: String(clocks[id] ?? 0) });
     return withCluster({ size: 3, variablesOf, entryOf: () => clockAhead }, async (cluster) => {
@@ -101,7 +101,7 @@ describe('requests that are due while leaders are killed, with clocks ten minute
       const stateOf = async ({ id }: Waiting): Promise<string> =>
         String((await admin.do('GET', `/v1/requests/${id}`))['state']);
       let kills = 0;
-      await eventually('each is settled', async (seen) => {
+      await eventually('all are published or failed', async (seen) => {
         const leader = await cluster.leader();
         await leader.kill();
         kills += 1;

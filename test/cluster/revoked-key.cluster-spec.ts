@@ -9,11 +9,11 @@ import { withCluster } from './processes/cluster-of-processes';
 import { workerAnswers } from './processes/worker-answers';
 
 const timeoutMs = 10_000;
-/** Uses several connections, so that each read worker gets requests. */
+/** Uses several connections, so that every read worker gets requests. */
 const atOnce = 4;
 const [good, refused] = ['200', 'invalid-api-key'];
 
-/** The answer of a node to a read with this key. Repeats the read if the node finds no majority at the moment. */
+/** Reads from a node with this key, and returns the status or problem code. Retries while the node has no quorum. */
 async function answerOf(node: ClusterNode, apiKey: string): Promise<string> {
   for (const deadline = performance.now() + timeoutMs; ;) {
     const reply = await send(node.url, { method: 'GET', path: `/v1/read/${apiKey}/app`, timeoutMs });
@@ -35,7 +35,7 @@ async function aProject({ admin }: ClusterOfProcesses, name: string): Promise<Co
   return place;
 }
 
-/** Replaces the API key through one node, and resolves with the new one. */
+/** Rotates the API key through one node, and returns the new key. */
 async function replaceKey({ admin }: ClusterOfProcesses, { url }: ClusterNode, projectId: string, body: object) {
   const reply = await admin.send(url, 'POST', `/v1/projects/${projectId}/api-key/regenerate`, { body, timeoutMs });
   if (reply.type !== 'answer' || reply.status !== 200) throw new Error(replyText(reply));
@@ -48,7 +48,7 @@ const watchAt = (nodes: readonly ClusterNode[], apiKey: string): Promise<EventSt
 describe('an API key on three nodes, one of them with read workers', () => {
   const variablesOf = (id: string): Record<string, string> => (id === 'node-3' ? { READ_WORKERS: '2' } : {});
 
-  it('opens nothing on any of them once one has said that it was replaced, or has refused it as over', () =>
+  it('is rejected by all nodes once any node has acknowledged its rotation or rejected it as expired', () =>
     withCluster({ size: 3, variablesOf }, async (cluster) => {
       const { admin, nodes } = cluster;
       for (const [round, node] of [...nodes, ...nodes].entries()) {
@@ -66,9 +66,9 @@ describe('an API key on three nodes, one of them with read workers', () => {
       const streams = await watchAt(nodes, apiKey);
       await replaceKey(cluster, nodes[0] as ClusterNode, projectId, { gracePeriodSeconds: 5 });
       expect(await answersOf(nodes, apiKey)).toEqual([good]);
-      let asked = 0;
-      await eventually('one node refuses the key', async () => {
-        const answer = await answerOf(nodes[asked++ % nodes.length] as ClusterNode, apiKey);
+      let attempt = 0;
+      await eventually('one node rejects the key', async () => {
+        const answer = await answerOf(nodes[attempt++ % nodes.length] as ClusterNode, apiKey);
         return answer === refused;
       });
       expect(await answersOf(nodes, apiKey)).toEqual([refused]);

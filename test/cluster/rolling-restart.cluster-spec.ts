@@ -5,8 +5,8 @@ import { withCluster } from './processes/cluster-of-processes';
 
 const rounds = 2;
 
-describe('three nodes, restarted one by one under load', () => {
-  it('fail no operation of clients that retry, and each is gone in time', () =>
+describe('a rolling restart of three nodes under load', () => {
+  it('causes no errors for clients that retry, and each node stops in time', () =>
     withCluster({ size: 3 }, async (cluster) => {
       const place = await aPlace(cluster.admin, 'rolling', ['one', 'two', 'three', 'four']);
       const urls = (): readonly string[] => cluster.nodes.map(({ url }) => url);
@@ -21,7 +21,7 @@ describe('three nodes, restarted one by one under load', () => {
         const began = performance.now();
         await node.stop();
         slowestStop = Math.max(slowestStop, performance.now() - began);
-        // A node that does not stop in time ends with 1.
+        // A node that does not stop in time exits with 1.
         expect(node.exitCode).toBe(0);
         await node.start();
         await cluster.leader();
@@ -33,12 +33,11 @@ describe('three nodes, restarted one by one under load', () => {
       const [acknowledged, attempts] = [sum(writers, 'acknowledged'), sum(writers, 'attempts')];
       const slowest = Math.max(...writers.map(({ slowestMs }) => slowestMs));
       console.log(
-        `${rounds * 3} restarts: ${acknowledged} writes, 0 failed, ${attempts - acknowledged} repeated, slowest write ${Math.round(slowest)} ms, slowest stop ${Math.round(slowestStop)} ms`,
+        `${rounds * 3} restarts: ${acknowledged} writes, 0 failed, ${attempts - acknowledged} retried, slowest ` +
+          `write ${Math.round(slowest)} ms, slowest stop ${Math.round(slowestStop)} ms`,
       );
       const slowestRead = Math.max(...readers.map(({ slowestMs }) => slowestMs));
-      console.log(
-        `${sum(readers, 'answered')} reads, 0 failed, 0 older than acknowledged, slowest read ${Math.round(slowestRead)} ms`,
-      );
+      console.log(`${sum(readers, 'answered')} reads, 0 failed, 0 stale, slowest read ${Math.round(slowestRead)} ms`);
     }));
 });
 

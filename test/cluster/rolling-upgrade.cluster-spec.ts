@@ -32,14 +32,11 @@ async function memberVersions(cluster: ClusterOfProcesses, node: ClusterNode): P
   return Object.fromEntries(members.map(({ id, version }) => [id, version]));
 }
 
-/** The release whose newest cluster version this is. */
+/** Returns the release that introduced this cluster version. */
 const releaseAt = (version: number): string =>
   Object.entries(releasedBuilds).find(([, build]) => build.clusterVersion === version)?.[0] ?? release;
 
-/**
- * Writes everything that a cluster stores beside configs, so that each mix of builds writes rows of each table and
- * their results.
- */
+/** Writes projects and users too, so that every mix of builds writes rows and command results for each table. */
 async function writeOthers({ admin }: ClusterOfProcesses, name: string): Promise<void> {
   const project = await admin.do('POST', '/v1/projects', { name });
   await admin.do('PATCH', `/v1/projects/${String(project['id'])}`, { description: `of ${name}` });
@@ -47,13 +44,13 @@ async function writeOthers({ admin }: ClusterOfProcesses, name: string): Promise
   await admin.do('PATCH', `/v1/users/${String(user['id'])}`, { name });
 }
 
-/** Compares the state hashes, and the stored results for repeated requests, which no hash covers. */
+/** Compares the state hashes, and the stored idempotency results, which no hash covers. */
 async function expectSame(cluster: ClusterOfProcesses, writers: readonly RetryingWriter[]): Promise<void> {
   await Promise.all(writers.map((writer) => writer.pause()));
   await cluster.converged();
   const results = `SELECT count(*)::int AS count, md5(string_agg(outcome, ',' ORDER BY index)) AS digest FROM command_outcomes`;
-  // The leader may write an entry of its own between two answers.
-  await eventually('all nodes keep the same results', async () => {
+  // The leader may write a system entry between two queries.
+  await eventually('all nodes have the same stored results', async () => {
     const kept = await Promise.all(cluster.nodes.map((node) => node.query(results)));
     return new Set(kept.map((rows) => JSON.stringify(rows))).size === 1;
   });
@@ -61,8 +58,8 @@ async function expectSame(cluster: ClusterOfProcesses, writers: readonly Retryin
 }
 
 /**
- * Upgrades one node after the other while clients write. The old build runs at cluster version `from`, the new one at
- * `to`.
+ * Upgrades the nodes one at a time while clients write. The old build runs at cluster version `from`, and the new one
+ * at `to`.
  */
 async function upgrade(
   cluster: ClusterOfProcesses,
@@ -101,7 +98,7 @@ async function upgrade(
     const versions = await Promise.all(cluster.nodes.map((node) => clusterVersion(cluster, node)));
     return versions.every((version) => version === to);
   });
-  for (const _ of ['what was under way', 'what was proposed since'])
+  for (const _ of ['writes in flight', 'writes proposed afterwards'])
     await Promise.all(writers.map((writer) => writer.next()));
   await expectSame(cluster, writers);
   expect(await verifiedWriters(writers)).toEqual([]);
@@ -114,8 +111,8 @@ async function upgrade(
 }
 
 /**
- * Creates a config with a changeset, an environment, and a token: what the first release does not know. Returns the status
- * of each answer, or the code of its problem.
+ * Creates a changeset, an environment and an API token, none of which the first release supports. Returns each
+ * response's status or problem code.
  */
 async function useSecondRelease(
   { admin }: ClusterOfProcesses,
@@ -140,7 +137,7 @@ async function useSecondRelease(
 
 const requestsSince = openRequest.since ?? 1;
 
-/** Returns the status of the answer, or the code of its problem. */
+/** Opens a change request, and returns the response's status or problem code. */
 async function leaveRequest(
   { admin }: ClusterOfProcesses,
   { url }: ClusterNode,
@@ -152,7 +149,7 @@ async function leaveRequest(
   return reply.type === 'answer' ? (reply.body['code'] ?? reply.status) : reply.type;
 }
 
-/** Promotes everything to each environment, through another node for each. */
+/** Promotes everything to each environment, through a different node each time. */
 async function promoteAll({ admin, nodes }: ClusterOfProcesses, { projectId }: ConfigPlace): Promise<void> {
   const { items } = await admin.do('GET', `/v1/projects/${projectId}/environments`);
   const environments = items as readonly { readonly id: string; readonly name: string }[];
@@ -167,7 +164,7 @@ async function promoteAll({ admin, nodes }: ClusterOfProcesses, { projectId }: C
   }
 }
 
-/** The new version of the command must have been used after the cluster version was raised, and not before. */
+/** Checks that the new command version was used after the cluster version was raised, and not before. */
 async function expectUsed({ nodes: [node] }: ClusterOfProcesses): Promise<void> {
   if (!node) throw new Error('there is no node');
   const [raised] = await node.query(
@@ -180,17 +177,18 @@ async function expectUsed({ nodes: [node] }: ClusterOfProcesses): Promise<void> 
     String(update['summary']).includes('for its team');
   const [before, since] = [updates.filter((update) => !isNew(update)), updates.filter(isNew)];
   console.log(
-    `raised at ${String(raised?.['index'])}: ${before.length} updates before, ${since.length} of the new kind`,
+    `raised at ${String(raised?.['index'])}: ${before.length} updates with the old command version, ` +
+      `${since.length} with the new one`,
   );
   expect(before.length).toBeGreaterThan(100);
   expect(since.length).toBeGreaterThan(10);
   expect(Number(since[0]?.['index'])).toBeGreaterThan(Number(raised?.['index']));
-  // The writers have updated all configs but those of the changesets.
+  // The writers have updated all configs except those created by changesets.
   const teams = await node.query(`SELECT DISTINCT team FROM configs WHERE key NOT LIKE 'by-%' ORDER BY team`);
   expect(teams).toEqual(['four', 'one', 'three', 'two'].map((key) => ({ team: `of ${key}` })));
 }
 
-describe('three nodes, upgraded one by one to a build with new columns and a new command version', () => {
+describe('a rolling upgrade of three nodes to a build with new columns and a new command version', () => {
   const next = newestClusterVersion + 1;
   let builds: string;
   beforeAll(() => void (builds = mkdtempSync(join(fastDirectory(), 'config-guardian-builds-'))));
@@ -202,7 +200,7 @@ describe('three nodes, upgraded one by one to a build with new columns and a new
       async () => (await clusterVersion(cluster, await cluster.leader())) === version,
     );
 
-  it('use both when the last of them has been, fail no operation, and let no old build back in', () =>
+  it('enables both after the last node, fails no operation, and then rejects the old build', () =>
     withCluster({ size: 3 }, async (cluster) => {
       await atVersion(cluster, newestClusterVersion);
       await upgrade(cluster, writeNextRelease(builds), followersFirst, newestClusterVersion, next);
@@ -210,11 +208,11 @@ describe('three nodes, upgraded one by one to a build with new columns and a new
       await expectNotTakenIn(cluster);
     }));
 
-  it('may share a database, which then has the new columns from the first of them on', () =>
+  it('works with a shared database, which the first upgraded node migrates', () =>
     withReplicas(async (cluster) => {
       await atVersion(cluster, newestClusterVersion);
       const build = writeNextRelease(builds);
-      // A fourth node is there for a moment. The old nodes can start again on the database that it has migrated.
+      // A temporary fourth node migrates the database. The old nodes must still be able to restart on it.
       const fourth = await cluster.add('node-4');
       fourth.runs(build);
       await fourth.start();
@@ -238,31 +236,31 @@ describe('three nodes, upgraded one by one to a build with new columns and a new
   };
   for (const release of Object.keys(releasedBuilds) as ReleasedBuild[]) {
     const lacking = withoutRelease(release);
-    itUnless(lacking, `may come from release ${release}, followers first`, () => upgradeFrom(release, followersFirst));
-    itUnless(lacking, `may come from release ${release}, the leader first`, () => upgradeFrom(release, leaderFirst));
+    itUnless(lacking, `works from release ${release}, followers first`, () => upgradeFrom(release, followersFirst));
+    itUnless(lacking, `works from release ${release}, leader first`, () => upgradeFrom(release, leaderFirst));
   }
 });
 
-/** Starts a node with its old build again, which must be refused. */
+/** Restarts a node with its old build, which must fail. */
 async function expectOldBuildRefused(cluster: ClusterOfProcesses): Promise<void> {
   const [back] = await cluster.followers();
   if (!back) throw new Error('there is no follower');
   await back.stop();
   back.runs(undefined);
   await back.spawn();
-  await eventually(`${back.id} ends`, () => !back.isRunning);
+  await eventually(`${back.id} exits`, () => !back.isRunning);
   expect(back.exitCode).toBe(1);
   await cluster.logged(
     back,
-    `the cluster runs at cluster version ${newestClusterVersion + 1}, this build (${release}) understands up to ${newestClusterVersion}`,
+    `the cluster runs at cluster version ${newestClusterVersion + 1}, but this build (${release}) supports up to ${newestClusterVersion}`,
   );
 }
 
-/** Lets a node with an old build try to join, which must be refused. */
+/** Tries to join a node with the old build, which must be rejected. */
 async function expectNotTakenIn(cluster: ClusterOfProcesses): Promise<void> {
   const joining = await cluster.join('node-4');
   await joining.spawn();
-  await eventually('the old build is told why it is not taken in', () =>
+  await eventually('the old build logs why it cannot join', () =>
     joining.log.includes(
       `understands cluster version ${newestClusterVersion}; the cluster runs at ${newestClusterVersion + 1}`,
     ),

@@ -16,7 +16,7 @@ const key = (kid: string): string => `${kid}:${kid.repeat(32)}`;
 const lengthMs = Number(process.env['CLUSTER_SECONDS'] ?? 30) * 1_000;
 const faults = ['kill', 'kill-leader', 'cut', 'pause', 'transfer', 'restart-all'] as const;
 
-it(`services see a config and its secrets of one moment while nodes fail (seed ${firstSeed})`, () =>
+it(`services see configs and secrets from a consistent snapshot while nodes fail (seed ${firstSeed})`, () =>
   withCluster({ size: 3, variables: { SECRETS_KEYS: key('a'), READ_WORKERS: '2' } }, async (cluster) => {
     const shop = await Shop.open(cluster.admin);
     const readers = shop.readers(waysToRead, () => cluster.nodes.map(({ url }) => url));
@@ -26,11 +26,11 @@ it(`services see a config and its secrets of one moment while nodes fail (seed $
     await nemesis.run(strikes);
     await cluster.heal();
     await cluster.leader();
-    await eventually('everybody has written and read enough', (seen) => {
+    await eventually('all clients have completed enough operations', (seen) => {
       const lazy = readers.filter(({ way, seen: { length } }) => way !== 'stream' && length < 50);
       return seen(shop.leastWritten) >= 10 && seen(lazy.map(({ way }) => way)).length === 0;
     });
-    await eventually('read workers answer', async () => (await workerAnswers(cluster.nodes)) > 0);
+    await eventually('read workers have served requests', async () => (await workerAnswers(cluster.nodes)) > 0);
     const failures = [...(await shop.stop())];
     await cluster.converged();
     await Promise.all(readers.map((reader) => reader.stop()));
@@ -38,22 +38,25 @@ it(`services see a config and its secrets of one moment while nodes fail (seed $
     const seen = readers.flatMap((reader) => reader.seen);
     expect(readers.filter((reader) => reader.seen.length === 0)).toEqual([]);
     failures.push(...(await shop.faultsIn(seen)), ...nemesis.faults);
-    console.log(`seed ${firstSeed}: ${seen.length} answers and events, ${failures.length} faults`);
+    console.log(`seed ${firstSeed}: ${seen.length} responses and events, ${failures.length} failures`);
     if (failures.length > 0)
       throw new Error(
         `CLUSTER_SEED=${firstSeed}\n${strikes.map(strikeText).join('\n')}\n${failures.slice(0, 10).join('\n')}`,
       );
   }));
 
-/** The newest line about the keys of secrets in the logs of all nodes, as docs/security/rotation.md has operators look for it. */
+/**
+ * Returns the latest log line about encryption keys across all nodes, which docs/security/rotation.md tells operators
+ * to look for.
+ */
 function newestLine(nodes: readonly ClusterNode[]): string {
   const lines = nodes.flatMap(({ log }) =>
-    // The last line may still be on its way.
+    // The last line may be incomplete.
     log
       .split('\n')
       .slice(0, -1)
       .flatMap((line) => {
-        if (!/all secrets are encrypted|secrets are being encrypted/.test(line)) return [];
+        if (!/all secrets are encrypted|re-encrypting secrets/.test(line)) return [];
         const { time, msg } = JSON.parse(line) as { readonly time: string | number; readonly msg: string };
         return { at: new Date(time).getTime(), msg };
       }),
@@ -61,7 +64,7 @@ function newestLine(nodes: readonly ClusterNode[]): string {
   return lines.sort((a, b) => a.at - b.at).at(-1)?.msg ?? '';
 }
 
-it('SECRETS_KEYS is replaced while services read, and without the key a node sends them to the others', async () => {
+it('SECRETS_KEYS can be rotated while services read, and clients fail over from a node without the key', async () => {
   const directory = temporaryDirectory();
   const files = new SecretFiles(directory.path);
   const variablesOf = (id: string) => ({
@@ -84,7 +87,7 @@ it('SECRETS_KEYS is replaced while services read, and without the key a node sen
         for (const node of cluster.nodes) await restart(node, keys);
         if (keys.startsWith('b') && keys.includes(','))
           await eventually(
-            'the log says that the old key can go',
+            'the log reports that the old key can be removed',
             (seen) => seen(newestLine(cluster.nodes)) === 'all secrets are encrypted with the key "b"',
           );
       }

@@ -15,17 +15,15 @@ import type { ClusterOfProcesses } from './processes/cluster-of-processes';
 import { withCluster } from './processes/cluster-of-processes';
 import { storedRows } from './processes/stored-rows';
 
-const replaced = 'the state was replaced by a snapshot of the leader';
+const replaced = 'state replaced by a snapshot from the leader';
 
-/**
- * Starts the node, and waits until it has the same data as the others. Resolves with whether it received a snapshot.
- */
+/** Starts the node and waits until it has the same data as the others. Returns whether it received a snapshot. */
 async function startsBySnapshot(cluster: ClusterOfProcesses, node: ClusterNode): Promise<boolean> {
   const count = (): number => node.log.split(replaced).length;
   const before = count();
   await node.spawn();
   await cluster.converged(cluster.running);
-  await eventually('all have the same rows, those of the history too', async () => {
+  await eventually('all nodes have the same rows, including history', async () => {
     const rows = await Promise.all(cluster.running.map((running) => storedRows(running)));
     return new Set(rows.map((each) => JSON.stringify(each))).size === 1;
   });
@@ -33,8 +31,8 @@ async function startsBySnapshot(cluster: ClusterOfProcesses, node: ClusterNode):
 }
 
 /**
- * Writes until the node needs a snapshot. The leader keeps more of its log than usual while it believes that a member
- * is receiving a snapshot, so the node may have to miss more.
+ * Writes until the node needs a snapshot. This may take several attempts, because the leader retains more of its log
+ * while it believes that a node is receiving a snapshot.
  */
 async function missTooMuch(cluster: ClusterOfProcesses, node: ClusterNode, write: () => Promise<void>): Promise<void> {
   for (let attempt = 0; attempt < 4; attempt++) {
@@ -42,16 +40,16 @@ async function missTooMuch(cluster: ClusterOfProcesses, node: ClusterNode, write
     if (await startsBySnapshot(cluster, node)) return;
     await node.kill();
   }
-  throw new Error(`${node.id} was given entries each time, never a snapshot`);
+  throw new Error(`${node.id} always caught up from the log, never from a snapshot`);
 }
 
-describe.each(Object.keys(releasedBuilds) as ReleasedBuild[])('today’s build and release %s', (release) => {
+describe.each(Object.keys(releasedBuilds) as ReleasedBuild[])('the current build and release %s', (release) => {
   const builds = mkdtempSync(join(fastDirectory(), 'config-guardian-builds-'));
   afterAll(() => rmSync(builds, { recursive: true, force: true }));
 
   itUnless(
     withoutRelease(release),
-    'give each other snapshots, to who joins and to who missed what the log has let go',
+    'exchange snapshots with joining nodes and with nodes behind the compacted log',
     () => {
       const old = buildRelease(release, builds);
       const variables = { LOG_LEVEL: 'info', ADMIN_PASSWORD: people.admin.password };
@@ -70,7 +68,7 @@ describe.each(Object.keys(releasedBuilds) as ReleasedBuild[])('today’s build a
         const config = { key: 'large', schemaId: place.schemaId, content: {} };
         await cluster.admin.do('POST', `/v1/projects/${place.projectId}/configs`, config);
 
-        // Only nodes with the old build can lead.
+        // Only nodes with the old build can be the leader.
         const two = await joining('node-2', old);
         expect(await startsBySnapshot(cluster, two)).toBe(true);
         const three = await joining('node-3', undefined);
@@ -82,7 +80,7 @@ describe.each(Object.keys(releasedBuilds) as ReleasedBuild[])('today’s build a
         await three.kill();
         await missTooMuch(cluster, three, write);
 
-        // Only nodes with the new build can lead. It has more columns than the release knows.
+        // Only nodes with the new build can be the leader. It has columns that the release does not know.
         const next = writeNextRelease(builds);
         for (const node of [two, three]) {
           await node.stop();

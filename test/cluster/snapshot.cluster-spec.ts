@@ -4,7 +4,7 @@ import type { ClusterNode } from './processes/cluster-node';
 import { withCluster } from './processes/cluster-of-processes';
 import type { ClusterOfProcesses } from './processes/cluster-of-processes';
 
-const replaced = 'the state was replaced by a snapshot of the leader';
+const replaced = 'state replaced by a snapshot from the leader';
 
 async function storedRevision(
   cluster: ClusterOfProcesses,
@@ -13,11 +13,11 @@ async function storedRevision(
   version: number,
 ): Promise<number> {
   const reply = await cluster.admin.send(node.url, 'GET', `${config}/revisions/${version}`);
-  if (reply.type !== 'answer') throw new Error('no answer');
+  if (reply.type !== 'answer') throw new Error('no response');
   return Number(reply.body['version']);
 }
 
-it('a member that missed what the log has let go, and one that joins, are brought up by a snapshot', () =>
+it('a node behind the compacted log and a joining node both catch up from a snapshot', () =>
   withCluster({ size: 3, variables: { LOG_LEVEL: 'info' } }, async (cluster) => {
     const place = await aPlace(cluster.admin, 'snapshots', ['large']);
     const configs = `/v1/projects/${place.projectId}/configs`;
@@ -30,7 +30,7 @@ it('a member that missed what the log has let go, and one that joins, are brough
     const { changesets } = await cluster.admin.do('POST', `/v1/projects/${String(staging)}/promotions`, {});
     expect(changesets).toMatchObject([{ items: [{ projectId: staging, key: 'large' }] }]);
     const version = await writeMoreThanTheLogKeeps(cluster.admin, place, 'large', 1);
-    // `start` waits until the node is ready. Then it has everything that was written while it was away.
+    // `start` waits until the node is ready, by which time it has everything that it missed.
     await late.start();
     const own = await cluster.admin.send(late.url, 'GET', `${configs}/large?consistency=local`);
     expect(own).toMatchObject({ status: 200, body: { version } });
@@ -47,7 +47,7 @@ it('a member that missed what the log has let go, and one that joins, are brough
       const listed = await cluster.admin.send(node.url, 'GET', `/v1/changesets?projectId=${String(staging)}`);
       expect(listed).toMatchObject({ status: 200, body: { items: changesets } });
     }
-    // A promotion needs the version from which the environment's config came.
+    // A promotion needs the base version that the environment's config came from.
     const promoted = await cluster.admin.send(fourth.url, 'POST', `/v1/projects/${String(staging)}/promotions`, {
       body: { dryRun: true },
     });

@@ -9,14 +9,14 @@ import { refusedConnections } from './processes/refused-connections';
 const authority = anAuthority('the cluster');
 const host = '127.0.0.1';
 
-/** The settings for a certificate with its key. `ca` is the authority that the node trusts. */
+/** Returns the settings for a certificate and its key. `RAFT_TLS_CA` is the CA that the node trusts. */
 function certified({ issue } = authority): Readonly<Record<string, string>> {
   const { cert, key } = issue(host);
   return { RAFT_TLS_CERT: cert, RAFT_TLS_KEY: key, RAFT_TLS_CA: authority.ca };
 }
 
-describe('nodes that show each other certificates', () => {
-  it('form a cluster, take in who has one, and nobody who has none or one of somebody else', () =>
+describe('nodes with mutual TLS', () => {
+  it('form a cluster, admit a node with a trusted certificate, and reject nodes with none or an untrusted one', () =>
     withCluster({ size: 3, variablesOf: () => certified() }, async (cluster) => {
       const place = await aPlace(cluster.admin, 'certified', ['one', 'two']);
       const writers = await startedWriters(cluster.admin, place, () => cluster.nodes.map(({ url }) => url));
@@ -38,9 +38,9 @@ describe('nodes that show each other certificates', () => {
       for (const [id, variables] of strangers) {
         const before = await tlsRefusals();
         const stranger: ClusterNode = await cluster.join(id);
-        // The stranger knows the cluster secret, as all nodes do.
+        // The untrusted node does know the cluster secret.
         await stranger.spawn(variables);
-        await eventually(`${id} is not taken in`, () => stranger.log.includes('not taken in yet'));
+        await eventually(`${id} fails to join`, () => stranger.log.includes('not added to the cluster yet'));
         await eventually(`${id} is counted`, async () => (await tlsRefusals()) > before);
         expect(await stranger.isReady()).toBe(false);
         await stranger.kill();

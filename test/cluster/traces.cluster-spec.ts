@@ -4,15 +4,15 @@ import { logIn, RemoteWorld } from '../support/remote-world';
 import { adminEmail, adminPassword } from './clients/administrator';
 import { withCluster } from './processes/cluster-of-processes';
 
-describe('a PUT at a follower', () => {
-  it('is one trace, with the spans of the leader and of each member', async () => {
+describe('a PUT to a follower', () => {
+  it('produces one trace with spans from the leader and every other node', async () => {
     const receiver = await OtlpReceiver.start();
     const variables = { OTEL_EXPORTER_OTLP_ENDPOINT: receiver.url, OTEL_BSP_SCHEDULE_DELAY: '200' };
     try {
       await withCluster({ size: 3, variablesOf: () => variables }, async (cluster) => {
         const leader = await cluster.leader();
         const [follower, other] = await cluster.followers();
-        if (!follower || !other) throw new Error('there are no two followers');
+        if (!follower || !other) throw new Error('expected two followers');
         const world = new RemoteWorld(follower.url, await logIn(follower.url, adminEmail, adminPassword));
         const project = await world.aProject();
         await world.aConfig(project, await world.aSchema(), 'app', { port: 8080 });

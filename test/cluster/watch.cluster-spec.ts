@@ -13,14 +13,14 @@ import { withCluster } from './processes/cluster-of-processes';
 import type { ClusterOfProcesses } from './processes/cluster-of-processes';
 
 const seed = Number(process.env.CLUSTER_SEED ?? Date.now() % 1_000_000);
-/** `CLUSTER_KILLS` makes the run shorter. */
+/** Set `CLUSTER_KILLS` to shorten the run. */
 const faults = Number(process.env.CLUSTER_KILLS ?? 20);
 const clients = 100;
 const cutMs = 3_000;
-/** `CLUSTER_READ_WORKERS` is the number of read workers that pass on the streams of each node. */
+/** `CLUSTER_READ_WORKERS` sets the number of read workers in front of each node. */
 const variables = { READ_WORKERS: process.env.CLUSTER_READ_WORKERS ?? '0' };
 
-/** Kills the leader and starts it again, or cuts it off for longer than an election takes. */
+/** Kills and restarts the leader, or partitions it for longer than an election takes. */
 async function strikeLeader(cluster: ClusterOfProcesses, cuts: boolean): Promise<void> {
   const leader = await cluster.leader();
   if (cuts) {
@@ -36,13 +36,13 @@ async function strikeLeader(cluster: ClusterOfProcesses, cuts: boolean): Promise
 const sum = <Key extends string>(all: readonly Readonly<Record<Key, number>>[], key: Key): number =>
   all.reduce((total, one) => total + one[key], 0);
 
-it(`${clients} clients that watch three nodes miss nothing and hear nothing twice while ${faults} leaders are killed or cut off`, () =>
+it(`${clients} clients watching three nodes get every change exactly once while ${faults} leaders are killed or partitioned`, () =>
   withCluster({ size: 3, variables }, async (cluster) => {
     const chance = new Chance(seed);
     const place = await aPlace(cluster.admin, 'watched', ['one', 'two', 'three', 'four']);
     const urls = (): readonly string[] => cluster.nodes.map(({ url }) => url);
     const guest = new ComingAndGoing(cluster.admin, place, 'guest');
-    // Every fourth watcher asks for only some of the configs.
+    // Every fourth watcher selects only some of the configs.
     const some = ['one', 'three', guest.key];
     const watchers = Array.from(
       { length: clients },
@@ -63,10 +63,10 @@ it(`${clients} clients that watch three nodes miss nothing and hear nothing twic
     const last = new Map(place.keys.map((key, n) => [key, (writers[n]?.acknowledged ?? 0) + 1]));
     last.set(guest.key, guest.version);
     for (const watcher of watchers)
-      await eventually('a client was told all', (seen) => {
+      await eventually('the client is up to date', (seen) => {
         watcher.readEvents();
-        const { told } = seen({ told: watcher.versions, last });
-        return watcher.wanted([...last.keys()]).every((key) => told.get(key) === last.get(key));
+        const { received } = seen({ received: watcher.versions, last });
+        return watcher.wanted([...last.keys()]).every((key) => received.get(key) === last.get(key));
       });
     await Promise.all(watchers.map((watcher) => watcher.stop()));
     expect(watchers.flatMap(({ failures }) => failures)).toEqual([]);
@@ -78,14 +78,16 @@ it(`${clients} clients that watch three nodes miss nothing and hear nothing twic
     const versions = (keys: readonly string[]): number => keys.reduce((total, key) => total + (last.get(key) ?? 0), 0);
     const due = watchers.reduce((total, watcher) => total + versions(watcher.wanted([...last.keys()])), 0);
     console.log(
-      `seed ${seed}: ${faults} faults, ${sum(writers, 'acknowledged')} writes, ${guest.version} times made or deleted; ${clients} clients were told ${changes} of ${due} changes, came back ${reconnects} times, ${resyncs} resyncs`,
+      `seed ${seed}: ${faults} faults, ${sum(writers, 'acknowledged')} writes, ${guest.version} creations and ` +
+        `deletions; ${clients} clients received ${changes} of ${due} changes, with ${reconnects} reconnects and ` +
+        `${resyncs} resyncs`,
     );
     expect(reconnects).toBeGreaterThan(faults);
-    // A resync replaces changes. If each reconnect began with one, this test would prove nothing.
+    // A resync replaces individual changes. If every reconnect started with one, this test would prove nothing.
     expect(changes).toBeGreaterThan(0.9 * due);
   }));
 
-it('a node that has started again resyncs whoever comes from before, and ends its streams when it stops', () =>
+it('a node ends its streams when it stops, and resyncs clients with older positions after it restarts', () =>
   withCluster({ size: 3 }, async (cluster) => {
     const place = await aPlace(cluster.admin, 'restarted', ['app']);
     const configs = `/v1/projects/${place.projectId}/configs`;
@@ -102,7 +104,7 @@ it('a node that has started again resyncs whoever comes from before, and ends it
     await stream.ended();
     console.log(`a node with a stream stopped within ${Math.round(performance.now() - began)} ms`);
     expect(node.exitCode).toBe(0);
-    expect(node.log).not.toContain('requests did not end within');
+    expect(node.log).not.toContain('requests did not finish within');
     await cluster.admin.do('PUT', `${configs}/app`, { content: { n: 2 }, expectedVersion: 1 });
     await node.start();
     const [resynced, resumed] = [await watch(node.url, before), await watch(other.url, before)];
@@ -113,14 +115,14 @@ it('a node that has started again resyncs whoever comes from before, and ends it
     for (const each of [resynced, resumed]) each.close();
   }));
 
-it('a stream at a member that a snapshot brings up to date is resynced and goes on, others hear of nothing', () =>
+it('a stream on a node that installs a snapshot is resynced and continues, without affecting other nodes', () =>
   withCluster({ size: 3, variables: { ...variables, LOG_LEVEL: 'info' } }, async (cluster) => {
     const place = await aPlace(cluster.admin, 'watched', ['app']);
     const app = `/v1/projects/${place.projectId}/configs/app`;
     const body = { key: 'app', schemaId: place.schemaId, content: { n: 1 } };
     await cluster.admin.do('POST', `/v1/projects/${place.projectId}/configs`, body);
     const [late, other] = (await cluster.followers()) as [ClusterNode, ClusterNode];
-    // The node that is cut off would delay each write.
+    // Avoid the partitioned node, which would delay every write.
     const admin = new Administrator(() => cluster.nodes.filter((node) => node !== late).map(({ url }) => url));
     await admin.logIn();
     const update = (version: number) => admin.do('PUT', app, { content: { n: version + 1 }, expectedVersion: version });
@@ -129,7 +131,7 @@ it('a stream at a member that a snapshot brings up to date is resynced and goes 
       FollowingWatcher,
     ];
     const waitForVersion = (watcher: FollowingWatcher, version: number) =>
-      eventually(`version ${version} was told`, () => {
+      eventually(`version ${version} has arrived`, () => {
         watcher.readEvents();
         return watcher.versions.get('app') === version;
       });
@@ -143,13 +145,13 @@ it('a stream at a member that a snapshot brings up to date is resynced and goes 
     await writeMoreThanTheLogKeeps(admin, large, 'large', 1);
     await update(2);
     cluster.links.healAll();
-    await cluster.logged(late, 'the state was replaced by a snapshot of the leader');
+    await cluster.logged(late, 'state replaced by a snapshot from the leader');
     await waitForVersion(atLate, 3);
     await update(3);
     for (const watcher of [atLate, atOther]) await waitForVersion(watcher, 4);
     await Promise.all([atLate, atOther].map((watcher) => watcher.stop()));
     expect([...atLate.failures, ...atOther.failures]).toEqual([]);
-    // Each watcher began with a resync.
+    // Each watcher started with a resync.
     expect([atLate.resyncs, atOther.resyncs]).toEqual([2, 1]);
     expect(atOther.changes).toBe(3);
     // The snapshot may have been taken just before the third change.
@@ -157,7 +159,7 @@ it('a stream at a member that a snapshot brings up to date is resynced and goes 
     expect([atLate.reconnects, atOther.reconnects]).toEqual([0, 0]);
   }));
 
-it('a node that is behind lets a client go on from where another node stood, and knows the client of another cluster', () =>
+it("a lagging node resumes a client from another node's position, and resyncs a client from another cluster", () =>
   withCluster({ size: 3 }, async (cluster) => {
     const place = await aPlace(cluster.admin, 'behind', ['app']);
     const configs = `/v1/projects/${place.projectId}/configs`;
@@ -174,7 +176,7 @@ it('a node that is behind lets a client go on from where another node stood, and
     const [own, foreign] = [await watch(newest), await watch(newest + 1_000_000)];
     expect([own.events, foreign.events]).toEqual([[], []]);
     cluster.links.healAll();
-    await foreign.until('it was told everything', () => foreign.events.some(({ event }) => event === 'resync'));
+    await foreign.until('it has been resynced', () => foreign.events.some(({ event }) => event === 'resync'));
     await update(2);
     expect(await own.first(1)).toMatchObject([{ event: 'change', data: { key: 'app', version: 3 } }]);
     for (const stream of [own, foreign]) stream.close();

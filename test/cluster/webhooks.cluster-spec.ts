@@ -6,10 +6,10 @@ import { startedWriters, verifiedWriters } from './clients/retrying-writer';
 import { aPlace } from './clients/workload';
 import { withCluster } from './processes/cluster-of-processes';
 
-/** `CLUSTER_KILLS` makes the run shorter. */
+/** Set `CLUSTER_KILLS` to shorten the run. */
 const kills = Number(process.env.CLUSTER_KILLS ?? 20);
 const changesPerKill = 100;
-/** Long enough for a message after two failed attempts, which waits for up to six minutes. */
+/** Long enough for a third attempt, which comes after up to six minutes. */
 const arriveMs = 600_000;
 
 const written = (writers: readonly RetryingWriter[]): number =>
@@ -17,9 +17,9 @@ const written = (writers: readonly RetryingWriter[]): number =>
 const changesIn = ({ event }: Received): readonly string[] =>
   (event.data.changes ?? []).map(({ key, version }) => `${key} ${version}`);
 
-describe('a webhook of three nodes', () => {
+describe('a webhook on three nodes', () => {
   it(
-    `is told of each of ${kills * changesPerKill} changes and more, while the leader is killed ${kills} times and all nodes stop once`,
+    `receives all of at least ${kills * changesPerKill} changes, through ${kills} leader kills and one full cluster restart`,
     () =>
       withCluster({ size: 3, variables: { WEBHOOK_ALLOWED_HOSTS: '127.0.0.1' } }, async (cluster) => {
         const receiver = await WebhookReceiver.start();
@@ -27,7 +27,7 @@ describe('a webhook of three nodes', () => {
           const place = await aPlace(cluster.admin, 'told', ['a', 'b', 'c', 'd']);
           const path = `/v1/projects/${place.projectId}/webhooks`;
           const { secret } = await cluster.admin.do('POST', path, { url: receiver.url });
-          // Verifies each message when it arrives, because a signature is valid for five minutes.
+          // Verify each message on arrival, because a signature is valid for only five minutes.
           const forged: string[] = [];
           const accept: WebhookReceiver['answer'] = (response, received) => {
             try {
@@ -63,7 +63,7 @@ describe('a webhook of three nodes', () => {
           }
           await untilAllArrived();
 
-          // The receiver no longer answers, so messages are waiting when all nodes stop.
+          // The receiver stops responding, so that messages are pending when all nodes stop.
           receiver.answer = () => undefined;
           for (const writer of writers) writer.start();
           await untilWritten(written(writers) + changesPerKill);
@@ -86,7 +86,8 @@ describe('a webhook of three nodes', () => {
           expect(indexes).toEqual([...indexes].sort((a, b) => a - b));
           expect([new Set(indexes).size, first.size]).toEqual([wanted().length, wanted().length]);
           console.log(
-            `${kills} leader kills: ${wanted().length} changes, each arrived, ${waiting} of them after a stop of all nodes; ${receiver.received.length - first.size} came again`,
+            `${kills} leader kills: all ${wanted().length} changes arrived, ${waiting} of them after a full ` +
+              `cluster restart; ${receiver.received.length - first.size} duplicates`,
           );
         } finally {
           await receiver.stop();

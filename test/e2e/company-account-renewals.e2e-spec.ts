@@ -32,7 +32,7 @@ afterAll(async () => {
 
 const minutes = 60_000;
 
-/** The time of the log moves on, as after an entry of a leader whose clock is ahead. */
+/** Advances the log clock, as an entry from a leader with a fast clock would. */
 function moveClock(ms: number): void {
   const { clock } = world.app.get(ConsensusNode);
   clock.follow(clock.now + ms);
@@ -44,11 +44,11 @@ const askedAt = ({ user }: PageLogin): string | undefined =>
     .state.of(providerSessions)
     .get(user?.id ?? '')?.askedAt;
 
-/** Until the provider has said again that the person is there. */
+/** Advances the clock and waits until the provider has confirmed the user again. */
 async function renewed(person: PageLogin): Promise<void> {
   const before = askedAt(person);
   moveClock(10 * minutes);
-  await eventually('the provider was asked again', () => askedAt(person) !== before);
+  await eventually('the account has been checked again', () => askedAt(person) !== before);
 }
 
 const isIn = async (person: Pick<PageLogin, 'accessToken'>): Promise<boolean> =>
@@ -60,8 +60,8 @@ async function aProjectOf(group: string): Promise<TestProject> {
   return project;
 }
 
-describe('a login with the company account', () => {
-  it('has the groups that the provider lists now', async () => {
+describe('an SSO session', () => {
+  it("follows the user's current groups at the provider", async () => {
     const [before, after] = [unique('group'), unique('group')];
     const [old, next] = [await aProjectOf(before), await aProjectOf(after)];
     const { login, email } = company.aPerson({ groups: [before] });
@@ -71,16 +71,16 @@ describe('a login with the company account', () => {
     expect(await projects()).toEqual([old.id]);
     company.provider.accounts.set(login, { email, groups: [after] });
     await renewed(person);
-    await eventually('the groups are the new ones', async (seen) => seen(await projects())[0] === next.id);
+    await eventually('the groups have been updated', async (seen) => seen(await projects())[0] === next.id);
   });
 
-  it('goes on while the provider is away', async () => {
+  it('stays valid while the provider is unavailable', async () => {
     const person = await company.loginOf(company.aPerson().login);
     const { provider } = company;
     provider.failure = 503;
     const { asked } = provider;
     moveClock(16 * minutes);
-    await eventually('the provider was asked', () => provider.asked > asked);
+    await eventually('the provider has been contacted', () => provider.asked > asked);
     expect(await isIn(person)).toBe(true);
     provider.failure = null;
     await renewed(person);
@@ -94,7 +94,7 @@ describe("the provider's refresh token", () => {
       entry.isFile() ? [readFileSync(join(entry.parentPath, entry.name), 'latin1')] : [],
     );
 
-  it('is nowhere in clear text: log, PostgreSQL, snapshot, backup', async () => {
+  it('is never stored in plaintext in the log, PostgreSQL, a snapshot or a backup', async () => {
     const { login, email } = company.aPerson();
     const person = await company.loginOf(login);
     await renewed(person);
@@ -104,7 +104,7 @@ describe("the provider's refresh token", () => {
     const limits = { poolMax: 2, connectTimeoutMs: 60_000, statementTimeoutMs: 60_000 };
     const entities = [RaftMetaEntity, ...tables.map(({ entity }) => entity)];
     const database = await createDataSource({ url: world.databaseUrl, ...limits }, entities).initialize();
-    await eventually('PostgreSQL has the renewal', async () => {
+    await eventually('PostgreSQL has the result of the check', async () => {
       await takeSnapshot(database, tables, 0, snapshot);
       return textsBelow(snapshot)
         .join()
@@ -121,11 +121,11 @@ describe("the provider's refresh token", () => {
     const { refreshTokens } = company.provider;
     expect(refreshTokens.length).toBeGreaterThan(0);
     for (const [place, text] of Object.entries(places)) {
-      // What is no secret is found there.
+      // Sanity check: non-secret data is found in each store.
       expect([place, text.includes(email)]).toEqual([place, true]);
       expect([place, refreshTokens.filter((token) => text.includes(token))]).toEqual([place, []]);
     }
-    // A copy of the cluster must not renew what this one renews.
+    // Backups omit the table, so that a copy of the cluster does not use the same refresh tokens.
     expect([places.snapshot, places.backup].map((text) => text.includes('provider_sessions'))).toEqual([true, false]);
   });
 });

@@ -9,7 +9,7 @@ import { aWorld } from '../support/world';
 let company: CompanyAccounts;
 let world: World;
 const mailer = new Mailer();
-/** How often the provider was asked while the node started. */
+/** The number of requests to the provider during the node's startup. */
 let askedAtStart: number;
 beforeAll(async () => {
   company = await CompanyAccounts.start();
@@ -30,21 +30,21 @@ afterAll(async () => {
 
 const start = () => `${company.url}/console/session/provider`;
 
-describe('a provider that is away', () => {
+describe('an unavailable identity provider', () => {
   beforeAll(() => (company.provider.failure = 503));
   afterAll(() => (company.provider.failure = null));
 
-  it('delays no start, because nobody asks it then', () => {
+  it('does not delay startup, because it is not contacted then', () => {
     expect(askedAtStart).toBe(0);
   });
 
-  it('is told in a sentence: to people in the console, to programs as 503', async () => {
+  it('is reported in the console to browsers, and as 503 to API clients', async () => {
     const place = await company.signIn(new PlainBrowser(), company.aPerson().login, '/console/projects');
     expect(Object.fromEntries(place.searchParams)).toEqual({
       ...{ refused: 'provider-away', to: '/console/projects' },
       why: expect.stringMatching(/^The request to the identity provider failed: .+\.$/),
     });
-    await eventually('it is counted, although the browser was only sent on', async () =>
+    await eventually('the problem is counted even though the browser was redirected', async () =>
       /http_problems_total\{code="provider-away"\} 1$/m.test((await world.http('get', '/metrics')).text),
     );
     const answer = await fetch(start(), { headers: { connection: 'close' } });
@@ -52,15 +52,15 @@ describe('a provider that is away', () => {
     expect(await answer.json()).toMatchObject({ code: 'provider-away' });
   });
 
-  it('leaves administrators their passwords, and is asked again as soon as it is there', async () => {
+  it('does not affect administrator passwords, and works again as soon as it recovers', async () => {
     await world.logIn(world.admin.email, world.admin.password);
     company.provider.failure = null;
     expect((await company.loginOf(company.aPerson({ hd: 'example.com' }).login)).user).not.toBeNull();
   });
 });
 
-it('over HTTPS, browsers keep an attempt for this host alone, where no script reads it', async () => {
-  // Only a name: nothing is sent there.
+it('stores the sign-in attempt in a Secure, HttpOnly, host-only cookie over HTTPS', async () => {
+  // No request is ever sent to this host.
   const other = await aWorld({ ...company.variables, PUBLIC_URL: 'https://config.example.com' });
   try {
     const sent = await fetch(`${other.url}/console/session/provider?moved=1`, { redirect: 'manual' });
@@ -74,22 +74,24 @@ it('over HTTPS, browsers keep an attempt for this host alone, where no script re
   }
 });
 
-describe('who may sign in', () => {
-  it('are accounts with the claim that all need, and the groups that the provider names when it is asked', async () => {
+describe('sign-in restrictions', () => {
+  it('admit only accounts with the required claim, and apply their groups', async () => {
     const browser = new PlainBrowser();
     const stranger = await company.signIn(browser, company.aPerson({ hd: 'elsewhere.example' }).login);
-    expect(stranger.searchParams.get('why')).toBe('Accounts need the claim hd with the value example.com here.');
+    expect(stranger.searchParams.get('why')).toBe(
+      'Your account must have the claim hd with the value example.com to sign in.',
+    );
     expect((await company.sessionOf(browser)).user).toBeNull();
     const { login } = company.aPerson({ hd: 'example.com', groups: ['operators'] });
     expect((await company.loginOf(login)).user).toMatchObject({ isAdmin: true });
   });
 
-  it('with a password are administrators alone, and each time is told', async () => {
+  it('allow password login only for administrators, and send a notice each time', async () => {
     const user = { email: 'ada@example.com', password: 'correct horse battery' };
     await world.asAdmin('post', '/v1/users').send(user).expect(201);
     const refused = await world.http('post', '/v1/auth/login').send(user);
     problemIn(refused, 403, 'forbidden');
-    expect(refused.body.detail).toBe('Passwords are for administrators here: sign in with Example.');
+    expect(refused.body.detail).toBe('Password login is restricted to administrators. Sign in with Example.');
     const [notice] = await mailer.heard(world.admin.userId, 1);
     expect(notice).toMatchObject({ kind: 'password-used', email: world.admin.email });
     expect(mailer.told).not.toContainEqual(expect.objectContaining({ email: user.email }));

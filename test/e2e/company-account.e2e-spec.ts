@@ -20,8 +20,8 @@ afterAll(async () => {
 
 const password = 'correct horse battery';
 
-describe('the company account', () => {
-  it('signs a new person in without any role, and gives the roles of their groups as they are now', async () => {
+describe('SSO sign-in', () => {
+  it('creates a user with no roles, who then gets the current roles of their groups', async () => {
     const browser = new PlainBrowser();
     const { login, email } = company.aPerson({ name: 'Ada', groups: ['shop/developers'] });
     const place = await company.signIn(browser, login, '/console/projects/x?tab=1');
@@ -54,7 +54,7 @@ describe('the company account', () => {
     problemIn(await inEnvironment(), 404, 'project-not-found');
   });
 
-  it('has the groups of the latest sign-in, none if the claim is missing, and audits each change', async () => {
+  it('uses the groups of the latest sign-in (none if the claim is missing), and audits each change', async () => {
     const browser = new PlainBrowser();
     const { login, email } = company.aPerson({ groups: ['payments'] });
     const isAdmin = async (groups?: readonly string[]): Promise<boolean | undefined> => {
@@ -72,7 +72,7 @@ describe('the company account', () => {
     ]);
   });
 
-  it('gives people the name that others see, whatever they call themselves here', async () => {
+  it("shows other users the provider's name, not the self-chosen one", async () => {
     const browser = new PlainBrowser();
     const { login, email } = company.aPerson({ name: 'Ada Lovelace' });
     await company.signIn(browser, login);
@@ -96,7 +96,7 @@ describe('the company account', () => {
     expect((await company.loginOf(login)).user).toMatchObject({ email });
   });
 
-  it('may be asked for in two tabs at the same time: each comes back to its own page', async () => {
+  it('works in two tabs at once, and returns each to its own page', async () => {
     const browser = new PlainBrowser();
     const { login } = company.aPerson();
     const pages = ['/console/projects/one', '/console/projects/other'];
@@ -107,7 +107,7 @@ describe('the company account', () => {
     expect(arrived).toEqual(pages);
   });
 
-  it('is linked once to a user who was here before, by the password, which then is none any more', async () => {
+  it('links an existing user after a password check, and then disables that password', async () => {
     const { login, email } = company.aPerson();
     const before = await world.aUser({ email });
     const browser = new PlainBrowser();
@@ -120,7 +120,7 @@ describe('the company account', () => {
     await expect(world.logIn(email, password)).rejects.toThrow();
   });
 
-  it('leaves a system administrator the password, for the night when the provider is away', async () => {
+  it("keeps a system administrator's password as a fallback for provider outages", async () => {
     const { login, email } = company.aPerson();
     await world.aUser({ email, isAdmin: true });
     const browser = new PlainBrowser();
@@ -129,13 +129,13 @@ describe('the company account', () => {
     await world.logIn(email, password);
   });
 
-  it('ends the login that the browser had before, and is asked for no password to change its name or end its own', async () => {
+  it("ends the browser's previous session, and needs no password to rename the user or end their sessions", async () => {
     const browser = new PlainBrowser();
     const [one, other] = [company.aPerson(), company.aPerson()];
     await company.signIn(browser, one.login);
     const former = await company.sessionOf(browser);
     await world.as(former, 'get', '/v1/auth/me').expect(200);
-    // Somebody else at the same machine: the provider must ask again.
+    // A different user on the same machine, so the provider must prompt again.
     browser.forget(company.provider.issuer);
     await company.signIn(browser, other.login);
     const present = await company.sessionOf(browser);
@@ -149,24 +149,26 @@ describe('the company account', () => {
   });
 });
 
-describe('somebody whom the company account does not let in', () => {
+describe('an invalid SSO sign-in', () => {
   const whyOf = (place: URL): string => {
     expect(place.searchParams.get('refused')).toBe('sign-in-refused');
     return place.searchParams.get('why') ?? '';
   };
 
-  it('has not begun in this browser, forges the state, or comes back twice', async () => {
+  it('is rejected from another browser, with a forged state, or when replayed', async () => {
     const browser = new PlainBrowser();
     const back = await company.comeBack(browser, company.aPerson().login);
     const arrive = async (who: PlainBrowser, address: string): Promise<string> =>
       whyOf(await company.arrive(who, address));
-    expect(await arrive(new PlainBrowser(), back)).toContain('has not begun this attempt');
-    expect(await arrive(browser, back.replace(/state=[^&]+/, 'state=forged'))).toContain('has not begun this attempt');
+    expect(await arrive(new PlainBrowser(), back)).toContain('has expired or was started in another browser');
+    expect(await arrive(browser, back.replace(/state=[^&]+/, 'state=forged'))).toContain(
+      'has expired or was started in another browser',
+    );
     expect((await company.arrive(browser, back)).search).toBe('');
-    expect(await arrive(browser, back)).toContain('has not begun this attempt');
+    expect(await arrive(browser, back)).toContain('has expired or was started in another browser');
   });
 
-  it('brings a code that was used before', async () => {
+  it('is rejected if the authorization code was already used', async () => {
     const browser = new PlainBrowser();
     const { login } = company.aPerson();
     const codeIn = (address: string): string => new URL(address).searchParams.get('code') ?? '';
@@ -177,7 +179,7 @@ describe('somebody whom the company account does not let in', () => {
     expect(whyOf(place)).toContain('invalid_grant');
   });
 
-  it('has the email address of another user, and does not know their password', async () => {
+  it('does not take over another user with the same email address without their password', async () => {
     const { email } = company.aPerson();
     await world.aUser({ email });
     const browser = new PlainBrowser();
@@ -186,7 +188,7 @@ describe('somebody whom the company account does not let in', () => {
     expect((await company.sessionOf(browser)).user).toBeNull();
   });
 
-  it('was deleted here, until an administrator brings the user back', async () => {
+  it('is rejected for a deleted user until an administrator restores them', async () => {
     const { login } = company.aPerson();
     const path = `/v1/users/${(await company.loginOf(login)).user?.id}`;
     await world.asAdmin('delete', path).expect(204);
@@ -195,7 +197,7 @@ describe('somebody whom the company account does not let in', () => {
     expect((await company.loginOf(login)).user).not.toBeNull();
   });
 
-  it('is led to no other site', async () => {
+  it('cannot redirect to another site', async () => {
     const { login } = company.aPerson();
     const wanted = [
       'https://elsewhere.example/console/',
@@ -208,18 +210,18 @@ describe('somebody whom the company account does not let in', () => {
       expect((await company.signIn(new PlainBrowser(), login, to)).href).toBe(`${company.url}/console/`);
   });
 
-  it('comes by another name of the node, and is sent to the right one, but only once', async () => {
+  it('is redirected to PUBLIC_URL from another host name, but only once', async () => {
     const start = `${world.url}/console/session/provider`;
     const sent = await fetch(start, { redirect: 'manual' });
     const right = sent.headers.get('location') ?? '';
     expect(right).toBe(`${company.url}/console/session/provider?moved=1&to=%2Fconsole%2F`);
-    // A proxy that tells the node's own name to the node.
+    // Simulates a proxy that rewrites Host to the node's own name.
     const behind = await fetch(`${start}${new URL(right).search}`, { redirect: 'manual' });
     expect(behind.headers.get('location')).toContain(company.provider.issuer);
   });
 });
 
-it('another site makes nobody sign in: people are shown the button', async () => {
+it('shows the sign-in page instead of starting a sign-in requested by another site', async () => {
   const start = `${company.url}/console/session/provider?to=/console/projects`;
   const sent = await fetch(start, {
     headers: { 'sec-fetch-site': 'cross-site', connection: 'close' },
@@ -228,7 +230,7 @@ it('another site makes nobody sign in: people are shown the button', async () =>
   expect(sent.headers.get('location')).toBe(`${company.url}/console/?to=%2Fconsole%2Fprojects`);
 });
 
-describe('a program that logs in by the browser', () => {
+describe('browser-based CLI login', () => {
   function aProgram() {
     const secret = randomBytes(32).toString('base64url');
     const code = createHash('sha256').update(secret).digest('hex').slice(0, 15);
@@ -238,7 +240,7 @@ describe('a program that logs in by the browser', () => {
     };
   }
 
-  it('gets a login of its own, once, when somebody has allowed it', async () => {
+  it('creates a session once, after a user has authorized it', async () => {
     const { code, fetchLogin } = aProgram();
     problemIn(await fetchLogin(), 403, 'login-not-granted');
     const granted = await world.asAdmin('post', '/v1/auth/grants').send({ code, machine: 'laptop', isLocal: true });
@@ -251,7 +253,7 @@ describe('a program that logs in by the browser', () => {
     expect(body.items.map(({ outcome }: { outcome: string }) => outcome)).toEqual(['applied', 'rejected']);
   });
 
-  it('comes too late after five minutes', async () => {
+  it('expires after five minutes', async () => {
     const { code, fetchLogin } = aProgram();
     await world.asAdmin('post', '/v1/auth/grants').send({ code, machine: 'laptop' }).expect(200);
     const { clock } = world.app.get(ConsensusNode);

@@ -16,7 +16,7 @@ function useProvider(profile: ProviderProfile, variables: Readonly<Record<string
 describe('with a provider that never issues refresh tokens', () => {
   useProvider({ ...providerProfiles.okta, issuesRefreshToken: () => false });
 
-  it('asks once more with consent, then warns administrators', async () => {
+  it('retries once with a consent prompt, then warns administrators', async () => {
     const warn = jest.spyOn(PinoLogger.prototype, 'warn');
     const browser = new PlainBrowser();
     const { login } = sso.company.aPerson({ groups: ['operators'] });

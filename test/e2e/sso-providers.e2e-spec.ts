@@ -24,7 +24,7 @@ describe.each(cases)('SSO with $name', ({ start, hasGroups }) => {
   beforeAll(async () => (sso = await SsoWorld.start(start)));
   afterAll(() => sso?.close());
 
-  it('ends all access of a removed user within 20 minutes, and takes nothing from a user who stays', async () => {
+  it('revokes all access of a removed user within 20 minutes, without affecting other users', async () => {
     const [leaver, stayer] = [await sso.aUser({ groups: ['operators'] }), await sso.aUser({ groups: ['operators'] })];
     sso.provider.accounts.delete(leaver.login);
     await sso.pass(20);
@@ -37,7 +37,7 @@ describe.each(cases)('SSO with $name', ({ start, hasGroups }) => {
 
   if (!hasGroups) return;
 
-  it('removes the roles of the last group within 20 minutes, or at the next sign-in', async () => {
+  it("removes the roles of a user's last group within 20 minutes, or at the next sign-in", async () => {
     const [idle, active] = [await sso.aUser({ groups: ['operators'] }), await sso.aUser({ groups: ['operators'] })];
     for (const { login, email } of [idle, active]) sso.provider.accounts.set(login, { email });
     await sso.company.loginOf(active.login);

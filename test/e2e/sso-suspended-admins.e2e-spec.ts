@@ -25,7 +25,7 @@ describe('a system administrator who was removed at the identity provider', () =
     return user;
   }
 
-  it('does not count a suspended system administrator as the one who remains', async () => {
+  it('does not count a suspended administrator in the last-admin check', async () => {
     await aRemovedAdmin();
     const { id } = (await sso.world.asAdmin('get', '/v1/auth/me').expect(200)).body;
     const demoted = await sso.world.asAdmin('patch', `/v1/users/${id}`).send({ isAdmin: false });

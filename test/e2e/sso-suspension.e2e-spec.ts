@@ -73,7 +73,7 @@ describe('with rotating refresh tokens, and groups in userinfo', () => {
     }
   });
 
-  it('removes the groups when userinfo stays unavailable, and restores them at the next good check', async () => {
+  it('removes the groups when userinfo stays unavailable, and restores them at the next successful check', async () => {
     const [removed, stayer] = [await sso.aUser({ groups: ['operators'] }), await sso.aUser({ groups: ['operators'] })];
     sso.provider.accounts.set(removed.login, { email: removed.email });
     failFor([removed, stayer], 'userinfo', unavailable);
@@ -106,7 +106,7 @@ describe('with rotating refresh tokens, and groups in userinfo', () => {
   });
 
   it.each([unavailable, { status: 500, error: 'unknown_error' }, { status: 429, error: 'too_many_requests' }])(
-    'suspends nobody during an outage with status $status',
+    'suspends no users during an outage with status $status',
     async (error) => {
       const user = await sso.aUser();
       sso.provider.fault = () => error;
@@ -207,7 +207,7 @@ describe('with rotating refresh tokens, and groups in userinfo', () => {
   });
 
   describe('state from 0.3.0, or from a backup', () => {
-    it('suspends the API tokens of a user whom 0.3.0 had refused, and never deletes them', async () => {
+    it('suspends the API tokens of a user whom 0.3.0 had rejected, and never deletes them', async () => {
       const user = await sso.aUser();
       const askedAt = consensus.state.of(providerSessions).get(user.id)?.askedAt ?? '';
       await consensus.executeAsSystem(refuseAccount, { userId: user.id, askedAt, withTokens: false });

@@ -10,8 +10,8 @@ let company: CompanyAccounts;
 beforeAll(async () => (company = await CompanyAccounts.start()));
 afterAll(() => company?.close());
 
-describe('signing in with the company account', () => {
-  it('is finished by any node, whose log shows neither codes nor tokens', async () => {
+describe('SSO sign-in', () => {
+  it('can be completed by any node, and logs neither codes nor tokens', async () => {
     const replicas = await SharedReplicas.start(2, { ...company.variables, LOG_LEVEL: 'trace' });
     try {
       const [one, other] = replicas.nodes as [NodeProcess, NodeProcess];
@@ -41,7 +41,7 @@ describe('signing in with the company account', () => {
     }
   });
 
-  it.each([-5, 5])('works although the clock of the node is %i minutes ahead', async (minutes) => {
+  it.each([-5, 5])("works when the node's clock is off by %i minutes", async (minutes) => {
     const directory = temporaryDirectory();
     const variables = { ...company.variables, ADMIN_EMAIL: adminEmail, ADMIN_PASSWORD: adminPassword };
     const node = await NodeProcess.onTestServer(

@@ -15,7 +15,7 @@ beforeAll(async () => {
 });
 afterAll(() => place.close());
 
-/** Over a connection of its own, from an address of this machine. */
+/** Sends a request on a new connection, from the given loopback address. */
 async function send(
   url: string,
   { method = 'GET', headers = {}, body = '', localAddress = '127.0.0.1' } = {},
@@ -26,7 +26,7 @@ async function send(
   return { status: answer.statusCode ?? 0, body: await text(answer) };
 }
 
-describe('a read that a worker answers', () => {
+describe('a read served by a worker', () => {
   fastReadCases({
     world: () => place.world(),
     project: () => place.project(),
@@ -35,18 +35,18 @@ describe('a read that a worker answers', () => {
     answeredNoMore: (from) => place.answeredNoMore(from),
   });
 
-  it('is never older than the update before it, whichever worker has the connection', async () => {
+  it('always reflects the preceding update, whichever worker has the connection', async () => {
     const from = await place.answered();
     for (let n = 0; n < 200; n++) {
       const content = Math.random();
       const version = await place.update(content);
       expect(JSON.parse((await send(place.url)).body)).toEqual({ key: 'app', version, content });
     }
-    // The route answers what a worker could not have confirmed in time: most, where the machine is busy.
-    await eventually('workers answered many', async () => (await place.answered()) >= from + 40);
+    // Reads that a worker cannot confirm in time go to the route. On a busy machine that is most of them.
+    await eventually('workers have served many reads', async () => (await place.answered()) >= from + 40);
   });
 
-  it('has what was promoted before it, with the API key of the environment', async () => {
+  it("reflects a preceding promotion when it uses the environment's API key", async () => {
     const environments = `/v1/projects/${place.project().id}/environments`;
     const { body: staging } = await place.world().asAdmin('post', environments).send({ name: 'staging' }).expect(201);
     const read = () => send(`${place.node.url}/v1/read/${staging.apiKey}/app`);
@@ -59,21 +59,21 @@ describe('a read that a worker answers', () => {
       await promotion.send({ keys: ['app'] }).expect(200);
       expect(JSON.parse((await read()).body)).toEqual({ key: 'app', version, content });
     }
-    await eventually('workers answered some', async () => (await place.answered()) >= from + 4);
+    await eventually('workers have served some reads', async () => (await place.answered()) >= from + 4);
   });
 
-  it('has every value as it was written', async () => {
+  it('returns every value exactly as it was written', async () => {
     const { key, shown } = await place.world().aConfigAsWritten(place.project());
     const all = place.url.replace(/\/app$/, '');
     const from = await place.answered();
-    await eventually('a worker has answered', async () => {
+    await eventually('a worker has served a read', async () => {
       expect((await send(`${all}/${key}?raw=true`)).body).toBe(shown);
       expect((await send(all)).body).toContain(`"content":${shown}`);
       return (await place.answered()) > from;
     });
   });
 
-  it('is of a state whose age is told, and which grows no older while the node is well', async () => {
+  it('reports the age of its state, which stays low while the node is healthy', async () => {
     const ages: number[] = [];
     for (let n = 0; n < 20; n++) {
       const answer = await fetch(`${place.url}?consistency=local`, { headers: { connection: 'close' } });
@@ -81,13 +81,13 @@ describe('a read that a worker answers', () => {
       expect(answer.headers.get('x-config-age')).toMatch(/^\d+$/);
       ages.push(Number(answer.headers.get('x-config-age')));
     }
-    // One of them may have come while the machine was busy.
+    // Check the median, because some reads may have hit a busy moment.
     expect(ages.sort((a, b) => a - b)[10]).toBeLessThan(2_000);
   });
 });
 
-describe('what a worker passes on', () => {
-  it('holds streams of events', async () => {
+describe('forwarding by a worker', () => {
+  it('supports event streams', async () => {
     const stream = await EventStream.open(`${place.node.url}/v1/watch/${place.project().apiKey}?keys=app`);
     try {
       const version = await place.update('seen');
@@ -98,14 +98,14 @@ describe('what a worker passes on', () => {
     }
   });
 
-  it('holds reads that wait for a change', async () => {
+  it('supports long polls', async () => {
     const index = Number((await fetch(place.url)).headers.get('x-config-index'));
     const waiting = send(`${place.url}?waitIndex=${index}&wait=20s`);
     const version = await place.update('waited for');
     expect(JSON.parse((await waiting).body)).toMatchObject({ version, content: 'waited for' });
   });
 
-  it('holds large contents, in and out', async () => {
+  it('supports large request and response bodies', async () => {
     const content = 'ü'.repeat(500_000);
     await place.aConfig('large', content);
     const { body } = await send(`${place.node.url}/v1/read/${place.project().apiKey}`);
@@ -113,7 +113,7 @@ describe('what a worker passes on', () => {
     expect(items.find(({ key }) => key === 'large')?.content).toBe(content);
   });
 
-  it('holds reads of all configs, of which the node sends nothing to a caller who has them', async () => {
+  it('supports conditional reads of all configs', async () => {
     const all = `${place.node.url}/v1/read/${place.project().apiKey}`;
     await place.aConfig('another', 1);
     const index = Number((await fetch(place.url)).headers.get('x-config-index'));
@@ -121,7 +121,7 @@ describe('what a worker passes on', () => {
     expect(known).toEqual({ status: 304, body: '' });
   });
 
-  it('holds several requests at once over one connection, answered in their order', async () => {
+  it('supports pipelined requests, and responds in order', async () => {
     const { pathname } = new URL(place.url);
     const get = (path: string, last = ''): string => `GET ${path} HTTP/1.1\r\nHost: x\r\n${last}\r\n`;
     const all =
@@ -136,7 +136,7 @@ describe('what a worker passes on', () => {
     ]);
   });
 
-  it('counts by the address of the caller, whatever a caller says of it', async () => {
+  it("rate limits by the client's real address, ignoring forged headers", async () => {
     const body = JSON.stringify({ email: 'nobody@example.com', password: 'a wrong password' });
     const logIn = (localAddress: string, forged: string) =>
       send(`${place.node.url}/v1/auth/login`, {
@@ -157,18 +157,18 @@ describe('what a worker passes on', () => {
     ['a target without a path', 'GET foo:// HTTP/1.1\r\nHost: x\r\n\r\n', 400],
     ['HTTP/1.0 without Host', 'GET /health HTTP/1.0\r\n\r\n', 200],
     [
-      'a body that nobody asked for',
+      'an unauthenticated request that expects 100 Continue',
       'POST /v1/projects HTTP/1.1\r\nHost: x\r\nContent-Length: 9000000\r\nExpect: 100-continue\r\nContent-Type: application/json\r\n\r\n',
       401,
     ],
-  ])('is answered as the node answers %s', async (_what, bytes, status) => {
+  ])('responds like the node to %s', async (_what, bytes, status) => {
     const answer = await sendRaw(place.node.url, bytes === 'HEAL' ? 'HEAL ME\r\n\r\n' : bytes);
     expect(answer.status).toBe(status);
   });
 });
 
-describe('a stream of events', () => {
-  it('is given back to the node: it outlives the worker that was asked', async () => {
+describe('a watch stream', () => {
+  it('is handed back to the node, and outlives the worker that accepted it', async () => {
     const streams = await Promise.all(
       Array.from({ length: 6 }, () =>
         EventStream.open(`${place.node.url}/v1/watch/${place.project().apiKey}?keys=app`),
@@ -177,7 +177,7 @@ describe('a stream of events', () => {
     try {
       for (const worker of workersOf(place.node)) process.kill(worker, 'SIGKILL');
       const metrics = () => fetch(`${place.node.url}/metrics`).then((answer) => answer.text());
-      await eventually('there are others', () =>
+      await eventually('the workers have been replaced', () =>
         metrics().then(
           (text) => (text.includes(`config_guardian_read_workers ${place.count}`) ? true : undefined),
           () => undefined,
@@ -193,7 +193,7 @@ describe('a stream of events', () => {
     }
   });
 
-  it('that is refused ends its connection, and what was asked behind it', async () => {
+  it('closes its connection if rejected, and drops pipelined requests', async () => {
     const bytes = 'GET /v1/watch/unknown HTTP/1.1\r\nHost: x\r\n\r\nGET /health HTTP/1.1\r\nHost: x\r\n\r\n';
     const { status, head, body } = await sendRaw(place.node.url, bytes);
     expect([status, head.match(/^connection: .*$/im)?.[0]]).toEqual([401, 'Connection: close']);
@@ -201,7 +201,7 @@ describe('a stream of events', () => {
   });
 });
 
-it('a browser whose worker does not reach the node may send its request as ever, and the page reads why it is refused', async () => {
+it('a worker that cannot reach the node still accepts CORS preflights, so that the page can read the error', async () => {
   const ask = (method: string, more = {}) =>
     fetch(`${place.node.url}/v1/read`, { method, headers: { origin: allowedOrigin, connection: 'close', ...more } });
   const preflight = async () => {
@@ -215,8 +215,8 @@ it('a browser whose worker does not reach the node may send its request as ever,
   const next = `${place.url}?waitIndex=${headers.get('x-config-index')}&wait=60s`;
   const waiting: Promise<unknown>[] = [];
   try {
-    await eventually('no worker has a connection left', async () => {
-      // Those that wait have the connections that workers keep, and a new one finds nobody.
+    await eventually('no worker has an idle connection to the node', async () => {
+      // The long polls occupy the workers' pooled connections, and new connections fail.
       for (let n = 0; n < 9; n++) waiting.push(fetch(next, { signal: isOver.signal }).catch(() => undefined));
       const answers = await Promise.all(Array.from({ length: 6 }, () => ask('POST')));
       return answers.every(({ status }) => status === 503);
@@ -224,7 +224,7 @@ it('a browser whose worker does not reach the node may send its request as ever,
     expect(await preflight()).toEqual(before);
     const answer = await ask('POST');
     expect(answer.headers.get('access-control-allow-origin')).toBe(allowedOrigin);
-    expect(await answer.json()).toMatchObject({ code: 'not-ready', detail: 'The node does not answer.' });
+    expect(await answer.json()).toMatchObject({ code: 'not-ready', detail: 'The node is not responding. Try again.' });
   } finally {
     isOver.abort();
     renameSync(`${socket}-away`, socket);
@@ -232,15 +232,15 @@ it('a browser whose worker does not reach the node may send its request as ever,
   }
 });
 
-describe('an API key whose time is over', () => {
-  it('is refused by every worker as soon as that is agreed, and ends its streams', async () => {
+describe('an expired API key', () => {
+  it('is rejected by every worker as soon as its expiry is committed, and its streams end', async () => {
     const [project, { url }] = [await place.world().aProject(), place.node];
     await place.world().aConfig(project, await place.world().aSchema(true), 'app', 1);
     const replace = async (gracePeriodSeconds: number): Promise<string> => {
       const asked = place.world().asAdmin('post', `/v1/projects/${project.id}/api-key/regenerate`);
       return (await asked.send({ gracePeriodSeconds }).expect(200)).body.apiKey as string;
     };
-    // Each request over a connection of its own: both workers are asked.
+    // Each request uses a new connection, so that both workers are exercised.
     const statuses = (apiKey: string) =>
       Promise.all(Array.from({ length: 8 }, () => send(`${url}/v1/read/${apiKey}/app`).then(({ status }) => status)));
     const next = await replace(3600);
@@ -252,8 +252,8 @@ describe('an API key whose time is over', () => {
   });
 });
 
-describe('workers pass everything on', () => {
-  it('to a node that counts reads', async () => {
+describe('workers forward all reads', () => {
+  it('if the node has a read rate limit', async () => {
     const counting = await NodeWithWorkers.start({ RATE_LIMIT_READ: '5' });
     try {
       const from = await counting.answered();
@@ -266,7 +266,7 @@ describe('workers pass everything on', () => {
     }
   });
 
-  it('to a node that counts the requests of each address, with the address', async () => {
+  it("with the client's address if the node has a per-address rate limit", async () => {
     const counting = await NodeWithWorkers.start({ RATE_LIMIT_ADDRESS: '40' });
     try {
       const from = await counting.answered();
@@ -282,7 +282,7 @@ describe('workers pass everything on', () => {
 });
 
 describe('workers behind a proxy', () => {
-  it('believe it that the client used HTTPS, as the node does', async () => {
+  it('trust its X-Forwarded-Proto, as the node does', async () => {
     const behind = await NodeWithWorkers.start({ TRUST_PROXY: 'loopback' });
     try {
       const { fast, slow } = counted(behind);

@@ -9,7 +9,7 @@ import type { TestDatabase } from '../support/postgres';
 import { createTestDatabase } from '../support/postgres';
 import { temporaryDirectory } from '../support/postgres-directory';
 
-/** For a start and for all questions, on a busy machine. */
+/** Enough for startup and all recorded requests on a busy machine. */
 const patienceMs = 240_000;
 
 describe.each(releaseNames)('the backup of release %s', (name) => {
@@ -24,7 +24,7 @@ describe.each(releaseNames)('the backup of release %s', (name) => {
   });
 
   it(
-    'opens whole, in a node that has given far greater indexes',
+    'restores completely into a node whose log index is already far higher',
     async () => {
       database = await createTestDatabase();
       const variables = { ...release.variables, DATABASE_URL: database.url };

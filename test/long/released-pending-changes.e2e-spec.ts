@@ -12,7 +12,7 @@ const releases = releaseNames
   .map((name) => new Release(name))
   .filter(({ pendingChanges }) => pendingChanges.length > 0);
 
-describe.each(releases)('scheduled and temporary changes that release $name stored', (release) => {
+describe.each(releases)('scheduled and temporary changes stored by release $name', (release) => {
   const lastDueAt = Math.max(...release.pendingChanges.map(({ dueAt }) => Date.parse(dueAt)));
   const variables = variablesAt(new Date(lastDueAt).toISOString(), release.secretsKeys);
   const directory = temporaryDirectory();
@@ -29,7 +29,7 @@ describe.each(releases)('scheduled and temporary changes that release $name stor
     await admin.logIn(people.admin.email, people.admin.password);
     for (const { requestId, projectId, key, state, content } of release.pendingChanges) {
       await eventually(
-        `the change of ${key} is ${state}`,
+        `the change request for ${key} is ${state}`,
         async () => (await admin.ask('GET', `/v1/requests/${requestId}`))['state'] === state,
       );
       expect((await admin.ask('GET', `/v1/projects/${projectId}/configs/${key}`))['content']).toEqual(content);

@@ -10,7 +10,7 @@ import { SigningProvider } from '../support/signing-provider';
 /** Checks are due after 10 minutes, but a user without a refresh token is suspended only after 15. */
 const laterMs = 15 * 60_000;
 
-describe('SSO users that release 0.3.0 stored', () => {
+describe('SSO users stored by release 0.3.0', () => {
   const release = new Release('0.3.0');
   const directory = temporaryDirectory();
   let provider: SigningProvider;
@@ -22,7 +22,7 @@ describe('SSO users that release 0.3.0 stored', () => {
     directory.remove();
   });
 
-  it('are checked with their stored refresh tokens, and only the leaver loses access', async () => {
+  it('are checked with their stored refresh tokens, and only the removed user loses access', async () => {
     if (!release.sso) throw new Error('the recording has no SSO users');
     const { apiTokens, refreshTokens } = release.sso;
     const presented: string[] = [];

@@ -11,7 +11,7 @@ import { WebhookReceiver } from '../support/webhook-receiver';
 
 const withWebhooks = releaseNames.map((name) => new Release(name)).filter(({ webhooks }) => webhooks.length > 0);
 
-/** As a receiver does it. The library's own check refuses what was signed long ago, as the clock of the node says. */
+/** Verifies the signature manually, because the library rejects old timestamps and the node's clock is in the past. */
 function isSignedWith(secret: string, { id, headers, body }: Received): boolean {
   const signedAt = new Date(Number(headers['webhook-timestamp']) * 1000);
   return String(headers['webhook-signature'])
@@ -19,7 +19,7 @@ function isSignedWith(secret: string, { id, headers, body }: Received): boolean 
     .includes(new Webhook(secret).sign(id, signedAt, body));
 }
 
-describe.each(withWebhooks)('a webhook that release $name stored', (release) => {
+describe.each(withWebhooks)('a webhook stored by release $name', (release) => {
   const directory = temporaryDirectory();
   let node: NodeProcess | undefined;
   let receiver: WebhookReceiver | undefined;
@@ -29,11 +29,11 @@ describe.each(withWebhooks)('a webhook that release $name stored', (release) => 
     directory.remove();
   });
 
-  it('goes on, signed with the secrets that its receiver has', async () => {
+  it('keeps delivering, signed with the secrets that its receiver already has', async () => {
     const dataDir = join(directory.path, 'data');
     release.unpackTo(dataDir);
     receiver = await WebhookReceiver.start();
-    // The stored addresses stay refused, so that nothing is sent to what has their ports here.
+    // Keep the stored addresses blocked, so that nothing is sent to whatever now uses their ports.
     node = await NodeProcess.on(dataDir, { ...release.variables, WEBHOOK_ALLOWED_HOSTS: 'localhost' });
     await node.start();
     const admin = new ApiClient(node.url);

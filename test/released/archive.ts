@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node
 import { join } from 'node:path';
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib';
 
-/** A third of what gzip makes: the window is wide enough to see that the databases of a PostgreSQL resemble each other. */
+/** Gives a third of the gzip size, because the window is large enough to span PostgreSQL's similar databases. */
 const strongest = {
   [constants.BROTLI_PARAM_QUALITY]: 9,
   [constants.BROTLI_PARAM_LGWIN]: constants.BROTLI_MAX_WINDOW_BITS,
@@ -12,12 +12,13 @@ const strongest = {
 export const compress = (bytes: Buffer): Buffer => brotliCompressSync(bytes, { params: strongest });
 export const decompress = (bytes: Buffer): Buffer => brotliDecompressSync(bytes);
 
-/** What the next start makes anew, and what names the machine that the directory comes from; and logs that nobody reads any more. */
+/** Files that the next start recreates, files that identify the original machine, and obsolete logs. */
 const madeAnew = ['postgres/postgres.log', 'postgres/cluster/postmaster.opts', 'spool', 'log.before-*'];
 
-/** The data directory of a node that was stopped, in one small file. */
+/** Packs the data directory of a stopped node into one small file. */
 export function packDirectory(directory: string, file: string): void {
-  if (existsSync(join(directory, 'postgres/cluster/postmaster.pid'))) throw new Error('its PostgreSQL still runs');
+  if (existsSync(join(directory, 'postgres/cluster/postmaster.pid')))
+    throw new Error("the node's PostgreSQL is still running");
   const excluded = madeAnew.map((path) => `--exclude=./${path}`);
   const ownership = ['--owner=0', '--group=0', '--numeric-owner'];
   const made = ['-C', directory, '--sort=name', '--format=gnu', ...ownership, ...excluded, '-cf', '-', '.'];

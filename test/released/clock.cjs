@@ -1,5 +1,5 @@
-// Loaded into a node with --require: its clock goes on from CLOCK_STARTS_AT. What the release stored with an end, a
-// session or an API key in its grace period, is then as good as it was, however many years later it is opened.
+// Loaded into a node with --require, to start its clock at CLOCK_STARTS_AT. Anything that the release stored with an
+// expiry, such as a session or an API key in its grace period, is then still valid years later.
 const Real = Date;
 const behind = Real.now() - Real.parse(process.env.CLOCK_STARTS_AT);
 const now = () => Real.now() - behind;

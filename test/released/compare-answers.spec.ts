@@ -7,38 +7,38 @@ const answer = (path: string, text: string, status = 200) => ({
 const compared = (path: string, released: unknown, today: unknown): readonly string[] =>
   answerDifferences(answer(path, JSON.stringify(released)), answer(path, JSON.stringify(today)));
 
-describe('an answer of today beside that of a release', () => {
+describe('comparing a current response with a recorded one', () => {
   const config = { key: 'a', version: 2, content: { list: [{ n: 1 }, null], '': 'x' } };
 
-  it('may have new members, in any order', () => {
+  it('allows new fields and any field order', () => {
     const today = { owner: null, content: { '': 'x', list: [{ n: 1, m: 2 }, null] }, version: 2, key: 'a' };
     expect(compared('/v1/x', config, today)).toEqual([]);
   });
 
   it.each([
-    ['a member that is gone', { key: 'a', version: 2 }, 'content is gone'],
+    ['a removed field', { key: 'a', version: 2 }, 'content was removed'],
     ['another value', { ...config, version: 3 }, 'version was "number 2" and is "number 3"'],
     ['another type', { ...config, version: '2' }, 'version was "number 2" and is "2"'],
-    ['null in its place', { ...config, content: null }, /^content was .* and is null$/],
-    ['one item less', { ...config, content: { list: [{ n: 1 }], '': 'x' } }, 'content.list had 2 items and has 1'],
-    ['a change deep within', { ...config, content: { list: [{ n: 2 }, null], '': 'x' } }, /^content\.list\.0\.n was/],
-  ])('does not pass with %s', (_what, today, told) => {
+    ['a field that became null', { ...config, content: null }, /^content was .* and is null$/],
+    ['a missing item', { ...config, content: { list: [{ n: 1 }], '': 'x' } }, 'content.list had 2 items and has 1'],
+    ['a deeply nested change', { ...config, content: { list: [{ n: 2 }, null], '': 'x' } }, /^content\.list\.0\.n was/],
+  ])('reports %s', (_what, today, told) => {
     expect(compared('/v1/x', config, today)).toEqual([typeof told === 'string' ? told : expect.stringMatching(told)]);
   });
 
-  it('keeps the text of numbers, also where their value is the same', () => {
+  it('compares numbers as text, even if their values are equal', () => {
     const told = answerDifferences(answer('/v1/x', '[1e+21,"1e21"]'), answer('/v1/x', '[1E21,"1e21"]'));
     expect(told).toEqual(['.0 was "number 1e+21" and is "number 1E21"']);
   });
 
-  it('keeps what YAML says, not how it is written', () => {
+  it('compares YAML by value, not by formatting', () => {
     const yaml = (text: string) => ({ ...answer('/v1/x', text), type: 'application/yaml' });
     const released = yaml('list: [1, "2"]\ntext: a b\n');
     expect(answerDifferences(released, yaml('"list":\n- 1\n- \'2\'\ntext: >-\n  a\n  b\n'))).toEqual([]);
     expect(answerDifferences(released, yaml('list: [1, 2]\ntext: a b\n'))).toEqual(['list.1 was "2" and is 2']);
   });
 
-  it('keeps the code of a problem, not the words', () => {
+  it('compares the code of a problem, not its wording', () => {
     const gone = { code: 'gone', detail: 'It is gone.', status: 404 };
     const problem = (of: object) => answer('/v1/x', JSON.stringify(of), 404);
     expect(answerDifferences(problem(gone), problem({ ...gone, detail: 'No longer there.' }))).toEqual([]);
@@ -46,7 +46,7 @@ describe('an answer of today beside that of a release', () => {
     expect(answerDifferences(problem(gone), answer('/v1/x', '{}'))).toHaveLength(1);
   });
 
-  it('finds what was in a list that grows, wherever it stands now', () => {
+  it('matches the items of a growing list by ID, in any position', () => {
     const codes = {
       items: [
         { code: 'a', status: 400 },
@@ -57,11 +57,11 @@ describe('an answer of today beside that of a release', () => {
     expect(compared('/problems', codes, { items: [codes.items[1]] })).toEqual([expect.stringMatching(/^items\.0 was/)]);
   });
 
-  it('keeps the names and types of metrics', () => {
+  it('compares the names and types of metrics', () => {
     const metrics = (type: string) => answer('/metrics', `# HELP up Is it?\n# TYPE up ${type}\nup 1\n`);
     expect(
       answerDifferences(metrics('gauge'), answer('/metrics', '# TYPE new counter\n# TYPE up gauge\nup 2\n')),
     ).toEqual([]);
-    expect(answerDifferences(metrics('gauge'), metrics('counter'))).toEqual(['up gauge is gone']);
+    expect(answerDifferences(metrics('gauge'), metrics('counter'))).toEqual(['up gauge was removed']);
   });
 });

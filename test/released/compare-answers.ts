@@ -3,7 +3,7 @@ import type { Answer, Answered } from './questions';
 
 export const chatWebhook = /"format":"slack"/;
 
-/** What of an answer is not kept, and why. Members are named by their path, items without their place. */
+/** Response fields whose values are not compared, and why. Fields are matched by their path, without array indexes. */
 const notKept: readonly {
   readonly path: RegExp;
   /** Limits the exception to responses whose recorded text matches. */
@@ -17,39 +17,39 @@ const notKept: readonly {
     members: /^(items\.)?modIndex$/,
     because: 'the URL of a chat webhook is encrypted after the upgrade',
   },
-  { path: /./, members: /^requestId$/, because: 'each request has its own' },
-  { path: /./, members: /^nextCursor$/, because: 'a cursor means something to the node alone' },
-  { path: /^\/problems/, members: /^items\.(title|explanation)$/, because: 'people read it' },
-  { path: /^\/v1\/requests/, members: /^(items\.)?problem$/, because: 'people read it' },
-  { path: /\/promotions$/, members: /^changesets\.items\.errors\.message$/, because: 'people read it' },
-  { path: /^\/ready/, members: /^checks\.\w+\.detail$/, because: 'people read it' },
+  { path: /./, members: /^requestId$/, because: 'it is unique per request' },
+  { path: /./, members: /^nextCursor$/, because: 'cursors are opaque' },
+  { path: /^\/problems/, members: /^items\.(title|explanation)$/, because: 'it is human-readable text' },
+  { path: /^\/v1\/requests/, members: /^(items\.)?problem$/, because: 'it is human-readable text' },
+  { path: /\/promotions$/, members: /^changesets\.items\.errors\.message$/, because: 'it is human-readable text' },
+  { path: /^\/ready/, members: /^checks\.\w+\.detail$/, because: 'it is human-readable text' },
   {
     path: /\/configs\/large\/diff/,
     members: /^(patch|changes)$/,
-    because: 'a busy node tells a large difference in larger pieces',
+    because: 'a busy node returns a coarser diff',
   },
-  { path: /^\/v1\/auth\/sessions/, members: /^items\.isCurrent$/, because: 'it depends on who asks' },
+  { path: /^\/v1\/auth\/sessions/, members: /^items\.isCurrent$/, because: 'it depends on the calling session' },
   {
     path: /\/tokens$/,
     members: /^items\.lastUsedOn$/,
-    because: 'the questions use the tokens, today by the clock of a database',
+    because: 'the recorded requests use the tokens, and a shared database has the current date',
   },
-  { path: /^\/v1\/audit\/verify/, members: /^(checked|headIndex|headHash)$/, because: 'the trail goes on' },
-  { path: /\/(promotions|revert)$/, members: /^(changesets\.)?createdAt$/, because: 'a dry run is of the moment' },
+  { path: /^\/v1\/audit\/verify/, members: /^(checked|headIndex|headHash)$/, because: 'the audit log keeps growing' },
+  { path: /\/(promotions|revert)$/, members: /^(changesets\.)?createdAt$/, because: 'a dry run has the current time' },
   { path: /\/instances$/, members: /^(index|startingNodes)$/, because: 'it depends on when the node was started' },
   {
     path: /^\/v1\/cluster$/,
     members:
       /^(term|(commit|applied|flushed)Index|stateHash|clusterVersion|members\.(apiAddress|version|matchIndex|lastContactMs))$/,
-    because: 'the log goes on, with another build on another port',
+    because: 'the log keeps growing, with a different build on a different port',
   },
 ];
 const textOfProblems = /^(title|detail)$/;
 
-/** Lists that get items of their own in later builds; what was in them is found by what names it. */
+/** Lists that gain items in later builds. Recorded items are matched by ID or code. */
 const growing = /^\/(problems|v1\/auth\/sessions|v1\/projects\/[^/]+\/permissions)(\?|$)/;
 
-/** What an answer of today has lost or changed, a line each; new members are welcome. */
+/** Returns one line for each thing that the current response has lost or changed. New fields are allowed. */
 export function answerDifferences(released: Answered, today: Answer): readonly string[] {
   const { path, status, type } = released;
   if (today.status !== status || today.type !== type)
@@ -73,17 +73,17 @@ interface Rules {
 }
 
 function differences(released: unknown, today: unknown, at: string, rules: Rules): readonly string[] {
-  const place = at.replace(/\.\d+(?=\.|$)/g, '');
-  if (!rules.isKept(place))
-    return typeof released === typeof today || released === null || today === null ? [] : [`${at} is of another type`];
+  const pattern = at.replace(/\.\d+(?=\.|$)/g, '');
+  if (!rules.isKept(pattern))
+    return typeof released === typeof today || released === null || today === null ? [] : [`${at} changed its type`];
   if (Array.isArray(released) && Array.isArray(today)) {
     if (!rules.mayGrow && released.length !== today.length)
       return [`${at} had ${released.length} items and has ${today.length}`];
-    return released.flatMap((item: unknown, place) =>
+    return released.flatMap((item: unknown, index) =>
       differences(
         item,
-        rules.mayGrow ? today.find((each) => nameOf(each) === nameOf(item)) : today[place],
-        `${at}.${place}`,
+        rules.mayGrow ? today.find((each) => nameOf(each) === nameOf(item)) : today[index],
+        `${at}.${index}`,
         rules,
       ),
     );
@@ -93,7 +93,7 @@ function differences(released: unknown, today: unknown, at: string, rules: Rules
       const member = at === '' ? name : `${at}.${name}`;
       return Object.hasOwn(today, name)
         ? differences(released[name], today[name], member, rules)
-        : [`${member} is gone`];
+        : [`${member} was removed`];
     });
   return released === today ? [] : [`${at} was ${shown(released)} and is ${shown(today)}`];
 }
@@ -105,16 +105,16 @@ const nameOf = (item: unknown): unknown => (isObject(item) ? (item['id'] ?? item
 
 const shown = (value: unknown): string => (JSON.stringify(value) ?? 'nothing').slice(0, 200);
 
-/** Parsed with the text of each number instead of its value: 1e21 and 1E+21 are not the same to every reader. */
+/** Parses JSON with numbers kept as text, because not every client treats 1e21 and 1E+21 the same. */
 export const exactly = (json: string): unknown =>
   JSON.parse(
     json.replace(/"(?:[^"\\]|\\.)*"|-?\d[\d.eE+-]*/g, (token) => (token.startsWith('"') ? token : `"number ${token}"`)),
   );
 
-/** Dashboards and alerts name metrics, their types and labels. */
+/** Dashboards and alerts depend on metric names, types and labels. */
 function metricDifferences(released: string, today: string): readonly string[] {
   const now = new Set(metricNames(today));
-  return metricNames(released).flatMap((name) => (now.has(name) ? [] : [`${name} is gone`]));
+  return metricNames(released).flatMap((name) => (now.has(name) ? [] : [`${name} was removed`]));
 }
 
 export const metricNames = (text: string): readonly string[] =>

@@ -1,7 +1,7 @@
 import { Command, Option } from 'commander';
 import { commandBreaks, commandsOf } from './compare-commands';
 
-/** A program with one command, which `change` makes another one. */
+/** Builds a program with one command, modified by `change`. */
 function program(change: (command: Command) => Command = (command) => command): Command {
   const format = new Option('-f, --format <name>').choices(['json', 'yaml']);
   const get = new Command('get').argument('<key>').argument('[more...]').option('--raw').option('--at <version>');
@@ -11,59 +11,63 @@ function program(change: (command: Command) => Command = (command) => command): 
 const breaks = (change: (command: Command) => Command): readonly string[] =>
   commandBreaks(commandsOf(program()), commandsOf(program(change)));
 
-describe('the commands of today beside those of a release', () => {
-  it('may take more', () => {
+describe('comparing the current CLI with a released one', () => {
+  it('allows new options and commands', () => {
     expect(breaks((get) => get.option('--new'))).toEqual([]);
     expect(commandBreaks(commandsOf(program()), commandsOf(program().addCommand(new Command('set'))))).toEqual([]);
   });
 
-  it('do not pass without one of them', () => {
-    expect(commandBreaks(commandsOf(program()), commandsOf(new Command('cg')))).toEqual(['cg get is gone']);
+  it('reports a removed command', () => {
+    expect(commandBreaks(commandsOf(program()), commandsOf(new Command('cg')))).toEqual(['cg get was removed']);
   });
 
   const get = (): Command => new Command('get').argument('<key>').argument('[more...]');
   const format = (): Option => new Option('-f, --format <name>').choices(['json', 'yaml']);
   it.each([
-    ['an option less', () => get().option('--at <version>').addOption(format()), ['cg get: --raw is gone']],
+    ['a removed option', () => get().option('--at <version>').addOption(format()), ['cg get: --raw was removed']],
     [
-      'an option that takes a value',
+      'an option that now requires a value',
       () => get().option('--raw <how>').option('--at <version>').addOption(format()),
-      ['cg get: --raw had none value, and has required'],
+      ['cg get: --raw changed its value from none to required'],
     ],
     [
-      'an option that may take what follows as its value',
+      'an option that now takes an optional value',
       () => get().option('--raw [how]').option('--at <version>').addOption(format()),
-      ['cg get: --raw had none value, and has optional'],
+      ['cg get: --raw changed its value from none to optional'],
     ],
     [
-      'a choice less',
+      'a removed choice',
       () =>
         get()
           .option('--raw')
           .option('--at <version>')
           .addOption(format().choices(['json'])),
-      ['cg get: -f refuses yaml', 'cg get: --format refuses yaml'],
+      ['cg get: -f no longer accepts yaml', 'cg get: --format no longer accepts yaml'],
     ],
     [
-      'a value that must be one of some',
+      'a value that is now restricted to choices',
       () =>
         get()
           .option('--raw')
           .addOption(new Option('--at <version>').choices(['1']))
           .addOption(format()),
-      ['cg get: --at refuses any other value'],
+      ['cg get: --at no longer accepts any other value'],
     ],
-  ])('do not pass with %s', (_what, command, told) => {
+  ])('reports %s', (_what, command, told) => {
     expect(breaks(command)).toEqual(told);
   });
 
-  it('do not ask for more', () => {
-    expect(breaks((command) => command.requiredOption('--why <text>'))).toEqual(['cg get: --why is needed']);
+  it('reports newly required or narrowed options and arguments', () => {
+    expect(breaks((command) => command.requiredOption('--why <text>'))).toEqual(['cg get: --why is now required']);
     const argued = (text: string): Command => new Command('cg').argument(text);
-    expect(commandBreaks(commandsOf(argued('[key]')), commandsOf(argued('<key>')))).toEqual(['cg: <key> is needed']);
-    expect(commandBreaks(commandsOf(argued('<key...>')), commandsOf(argued('<key>')))).toEqual([
-      'cg: <key> is taken once',
+    expect(commandBreaks(commandsOf(argued('[key]')), commandsOf(argued('<key>')))).toEqual([
+      'cg: <key> is now required',
     ]);
-    expect(commandBreaks(commandsOf(new Command('cg')), commandsOf(argued('<key>')))).toEqual(['cg: <key> is needed']);
+    expect(commandBreaks(commandsOf(argued('<key...>')), commandsOf(argued('<key>')))).toEqual([
+      'cg: <key> is no longer repeatable',
+    ]);
+    expect(commandBreaks(commandsOf(new Command('cg')), commandsOf(argued('<key>')))).toEqual([
+      'cg: <key> is now required',
+    ]);
   });
 });

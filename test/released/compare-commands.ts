@@ -1,6 +1,6 @@
 import type { Command, Option } from 'commander';
 
-/** What people type after the name of a command, and the choices of each value. */
+/** A command's arguments and options, with the allowed values of each. */
 export interface KnownCommand {
   readonly arguments: readonly { readonly name: string; readonly isRequired: boolean; readonly isRepeated: boolean }[];
   readonly options: readonly KnownOption[];
@@ -13,10 +13,10 @@ interface KnownOption {
   readonly isNeeded: boolean;
 }
 
-/** By the words that call them, such as `cg env create`. */
+/** Keyed by the full command name, such as `cg env create`. */
 export type KnownCommands = Readonly<Record<string, KnownCommand>>;
 
-/** All commands of a program, itself included. */
+/** Describes a command and all its subcommands. */
 export function commandsOf(command: Command, before = ''): KnownCommands {
   const name = `${before}${command.name()}`;
   const known: KnownCommand = {
@@ -35,25 +35,25 @@ const optionOf = ({ short, long, required, optional, argChoices, mandatory }: Op
   isNeeded: mandatory,
 });
 
-/** What was typed for a release and is refused or means something else today, a line each. */
+/** Returns one line for each invocation that worked in a release but is now rejected or means something else. */
 export function commandBreaks(released: KnownCommands, today: KnownCommands): readonly string[] {
   return Object.entries(released).flatMap(([name, before]) => {
     const now = today[name];
     return now
       ? [...argumentBreaks(before, now), ...optionBreaks(before, now)].map((told) => `${name}: ${told}`)
-      : [`${name} is gone`];
+      : [`${name} was removed`];
   });
 }
 
 function argumentBreaks(before: KnownCommand, now: KnownCommand): readonly string[] {
   const lost = before.arguments.flatMap(({ name, isRequired, isRepeated }, place) => {
     const argument = now.arguments[place];
-    if (!argument) return [`<${name}> is gone`];
-    if (argument.isRequired && !isRequired) return [`<${name}> is needed`];
-    return isRepeated && !argument.isRepeated ? [`<${name}> is taken once`] : [];
+    if (!argument) return [`<${name}> was removed`];
+    if (argument.isRequired && !isRequired) return [`<${name}> is now required`];
+    return isRepeated && !argument.isRepeated ? [`<${name}> is no longer repeatable`] : [];
   });
   const added = now.arguments.slice(before.arguments.length).filter(({ isRequired }) => isRequired);
-  return [...lost, ...added.map(({ name }) => `<${name}> is needed`)];
+  return [...lost, ...added.map(({ name }) => `<${name}> is now required`)];
 }
 
 function optionBreaks(before: KnownCommand, now: KnownCommand): readonly string[] {
@@ -61,15 +61,15 @@ function optionBreaks(before: KnownCommand, now: KnownCommand): readonly string[
   const lost = before.options.flatMap(({ names, value, choices }) =>
     names.flatMap((name) => {
       const option = find(name);
-      if (!option) return [`${name} is gone`];
+      if (!option) return [`${name} was removed`];
       const isTyped = option.value === value || (value === 'required' && option.value === 'optional');
-      if (!isTyped) return [`${name} had ${value} value, and has ${option.value}`];
+      if (!isTyped) return [`${name} changed its value from ${value} to ${option.value}`];
       const refused =
         option.choices && (choices ?? ['any other value']).filter((choice) => !option.choices?.includes(choice));
-      return (refused ?? []).map((choice) => `${name} refuses ${choice}`);
+      return (refused ?? []).map((choice) => `${name} no longer accepts ${choice}`);
     }),
   );
   const wasNeeded = new Set(before.options.filter(({ isNeeded }) => isNeeded).flatMap(({ names }) => names));
   const added = now.options.filter(({ isNeeded, names }) => isNeeded && !names.some((name) => wasNeeded.has(name)));
-  return [...lost, ...added.map(({ names }) => `${names.join(', ')} is needed`)];
+  return [...lost, ...added.map(({ names }) => `${names.join(', ')} is now required`)];
 }

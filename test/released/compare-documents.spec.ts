@@ -19,7 +19,7 @@ const config: Schema = {
 
 interface Changes {
   readonly config?: Partial<Schema>;
-  /** Of `config`, by name. */
+  /** Overrides for the properties of `config`. */
   readonly members?: Readonly<Record<string, Schema | undefined>>;
   readonly role?: Schema;
   readonly operation?: object;
@@ -49,11 +49,11 @@ function aDocument({ config: changed, members = {}, role, operation }: Changes =
 const breaksOf = (changes: Changes): readonly string[] => apiBreaks(aDocument(), aDocument(changes));
 const body = (schema: Schema) => ({ 'application/json': { schema } });
 
-describe('an API document beside that of a release', () => {
+describe('comparing the current OpenAPI document with a released one', () => {
   it.each<[string, Changes]>([
-    ['nothing', {}],
+    ['an identical document', {}],
     [
-      'a new member, value, parameter, credential and answer',
+      'a new field, enum value, parameter, credential and response',
       {
         members: { owner: { type: 'string' } },
         role: { type: 'string', enum: ['admin', 'owner', 'viewer'] },
@@ -65,16 +65,16 @@ describe('an API document beside that of a release', () => {
       },
     ],
     [
-      'a member that is left out for those who ask for that',
+      'a field that is omitted only on request',
       { config: { required: [] }, members: { key: { ...config.properties?.['key'], 'x-left-out-by': 'brief' } } },
     ],
     ['wider bounds', { members: { key: { type: 'string', maxLength: 300 } } }],
-  ])('may change %s', (_what, changes) => {
+  ])('allows %s', (_what, changes) => {
     expect(breaksOf(changes)).toEqual([]);
   });
 
   it.each<[string, Changes, string]>([
-    ['a parameter that is gone', { operation: { parameters: [parameters[0]] } }, 'query parameter limit is gone'],
+    ['a removed parameter', { operation: { parameters: [parameters[0]] } }, 'query parameter limit was removed'],
     [
       'a parameter that is newly required',
       { operation: { parameters: [parameters[0], { ...parameters[1], required: true }] } },
@@ -87,52 +87,56 @@ describe('an API document beside that of a release', () => {
           parameters: [parameters[0], { ...parameters[1], schema: { type: 'integer', minimum: 1, maximum: 100 } }],
         },
       },
-      'query parameter limit is taken more narrowly: maximum 100',
+      'query parameter limit is more restrictive: maximum 100',
     ],
-    ['a member that is gone', { members: { note: undefined } }, 'body.note is gone'],
-    ['a member that is newly required', { config: { required: ['key', 'note'] } }, 'body.note is newly required'],
-    ['a member that may newly be missing', { config: { required: [] } }, 'answer 200.key may newly be missing'],
+    ['a removed field', { members: { note: undefined } }, 'body.note was removed'],
+    ['a field that is newly required', { config: { required: ['key', 'note'] } }, 'body.note is newly required'],
+    ['a field that may now be missing', { config: { required: [] } }, 'response 200.key may now be missing'],
     [
-      'a member that a known parameter newly leaves out',
+      'a field that an existing parameter now omits',
       { config: { required: [] }, members: { key: { ...config.properties?.['key'], 'x-left-out-by': 'limit' } } },
-      'answer 200.key may newly be missing',
+      'response 200.key may now be missing',
     ],
     ['another type', { members: { key: { type: 'integer' } } }, 'body.key was string and is integer'],
     [
       'another pattern',
       { members: { key: { type: 'string', pattern: '^b' } } },
-      'body.key is taken more narrowly: pattern "^b"',
+      'body.key is more restrictive: pattern "^b"',
     ],
     [
       'another format',
       { members: { key: { type: 'string', format: 'uri' } } },
-      'answer 200.key had the format undefined and has uri',
+      'response 200.key had the format undefined and has uri',
     ],
-    ['null that is no longer taken', { members: { note: { type: 'string' } } }, 'body.note was null and is string'],
+    ['null that is no longer accepted', { members: { note: { type: 'string' } } }, 'body.note was null and is string'],
     [
-      'null that is newly answered',
+      'null that can now be returned',
       { members: { key: { type: 'string', nullable: true } } },
-      'answer 200.key was string and is null',
+      'response 200.key was string and is null',
     ],
-    ['a value that is gone', { role: { type: 'string', enum: ['admin'] } }, 'body.role: "viewer" is gone'],
+    ['a removed enum value', { role: { type: 'string', enum: ['admin'] } }, 'body.role: "viewer" was removed'],
+    ['a removed alternative', { members: { content: { type: 'string' } } }, 'body.content was number and is string'],
     [
-      'an alternative that is gone',
-      { members: { content: { type: 'string' } } },
-      'body.content was number and is string',
+      'a new alternative in a response',
+      { members: { content: {} } },
+      'response 200.content was string and is anything',
     ],
-    ['a new alternative in an answer', { members: { content: {} } }, 'answer 200.content was string and is anything'],
-    ['closed members', { config: { additionalProperties: false } }, 'body takes no other members any more'],
     [
-      'an answer that is gone',
+      'additionalProperties: false',
+      { config: { additionalProperties: false } },
+      'body no longer accepts additional fields',
+    ],
+    [
+      'a removed response',
       { operation: { responses: { 200: { content: body({}), headers: { ETag: {} } } } } },
-      'answer 404 is gone',
+      'response 404 was removed',
     ],
     [
-      'a header that is gone',
+      'a removed header',
       { operation: { responses: { 200: { content: body({}) }, 404: {} } } },
-      'answer 200: header ETag is gone',
+      'response 200: header ETag was removed',
     ],
-    ['a media type that is gone', { operation: { requestBody: { content: {} } } }, 'body: application/json is gone'],
+    ['a removed media type', { operation: { requestBody: { content: {} } } }, 'body: application/json was removed'],
     [
       'a body that is newly required',
       { operation: { requestBody: { required: true, content: body({}) } } },
@@ -141,13 +145,13 @@ describe('an API document beside that of a release', () => {
     [
       'other credentials',
       { operation: { security: [{ apiKey: [] }] } },
-      'credentials {"bearer":[]} are no longer taken',
+      'credentials {"bearer":[]} are no longer accepted',
     ],
-  ])('does not pass with %s', (_what, changes, told) => {
+  ])('reports %s', (_what, changes, told) => {
     expect(breaksOf(changes)).toContain(`PUT /configs/{id}: ${told}`);
   });
 
-  it('does not pass without one of its operations', () => {
-    expect(apiBreaks(aDocument(), { ...aDocument(), paths: {} })).toEqual(['PUT /configs/{id} is gone']);
+  it('reports a removed operation', () => {
+    expect(apiBreaks(aDocument(), { ...aDocument(), paths: {} })).toEqual(['PUT /configs/{id} was removed']);
   });
 });

@@ -1,4 +1,4 @@
-/** As much of a schema of OpenAPI 3.0 as NestJS writes. */
+/** The subset of an OpenAPI 3.0 schema that NestJS generates. */
 export interface Schema {
   readonly $ref?: string;
   readonly type?: string;
@@ -38,28 +38,28 @@ export interface ApiDocument {
 }
 
 /**
- * What a program written against `released` loses with `today`, a line each: something is gone, newly required or
- * taken more narrowly, or an answer has another type than it had. What is new is welcome.
+ * Returns one line for each breaking change to a client written against `released`: something was removed, is newly
+ * required or is more restrictive, or a response changed its type. Additions are allowed.
  */
 export function apiBreaks(released: ApiDocument, today: ApiDocument): readonly string[] {
   return Object.entries(released.paths).flatMap(([path, operations]) =>
     Object.entries(operations).flatMap(([method, operation]) => {
       const name = `${method.toUpperCase()} ${path}`;
       const now = today.paths[path]?.[method];
-      if (!now) return [`${name} is gone`];
+      if (!now) return [`${name} was removed`];
       const breaks = new OperationBreaks(released, today);
       return breaks.of(operation, now).map((told) => `${name}: ${told}`);
     }),
   );
 }
 
-/** Which way a value goes decides which of two schemas may be the wider one. */
-type Direction = 'sent' | 'answered';
+/** The direction of a value determines which of the two schemas may be the wider one. */
+type Direction = 'request' | 'response';
 
 class OperationBreaks {
-  /** Schemas may hold themselves; a pair that is being compared further up is not compared again. */
+  /** Schemas can be recursive, so a pair that is already being compared is skipped. */
   readonly #open = new Set<string>();
-  /** The parameters that the program may send. */
+  /** The parameters that a client of the release may send. */
   #known: ReadonlySet<string> = new Set();
 
   constructor(
@@ -87,24 +87,24 @@ class OperationBreaks {
       ),
       ...[...before].flatMap(([name, { schema = {} }]) => {
         const kept = now.get(name);
-        return kept ? this.#schemas(schema, kept.schema ?? {}, name, 'sent') : [`${name} is gone`];
+        return kept ? this.#schemas(schema, kept.schema ?? {}, name, 'request') : [`${name} was removed`];
       }),
     ];
   }
 
   #body({ requestBody: released }: Operation, { requestBody: today }: Operation): readonly string[] {
     if (today?.required && !released?.required) return ['a body is newly required'];
-    return released ? this.#contents(released.content, today?.content, 'body', 'sent') : [];
+    return released ? this.#contents(released.content, today?.content, 'body', 'request') : [];
   }
 
   #answers({ responses: released }: Operation, { responses: today }: Operation): readonly string[] {
     return Object.entries(released).flatMap(([status, { content = {}, headers = {} }]) => {
       const now = today[status];
-      if (!now) return [`answer ${status} is gone`];
+      if (!now) return [`response ${status} was removed`];
       const lost = Object.keys(headers).filter((header) => !Object.hasOwn(now.headers ?? {}, header));
       return [
-        ...lost.map((header) => `answer ${status}: header ${header} is gone`),
-        ...this.#contents(content, now.content, `answer ${status}`, 'answered'),
+        ...lost.map((header) => `response ${status}: header ${header} was removed`),
+        ...this.#contents(content, now.content, `response ${status}`, 'response'),
       ];
     });
   }
@@ -113,13 +113,13 @@ class OperationBreaks {
     if (released.length === 0) return today.length === 0 ? [] : ['credentials are newly required'];
     const taken = new Set(today.map((scheme) => JSON.stringify(scheme)));
     const lost = released.map((scheme) => JSON.stringify(scheme)).filter((scheme) => !taken.has(scheme));
-    return today.length === 0 ? [] : lost.map((scheme) => `credentials ${scheme} are no longer taken`);
+    return today.length === 0 ? [] : lost.map((scheme) => `credentials ${scheme} are no longer accepted`);
   }
 
   #contents(released: Content, today: Content | undefined, at: string, direction: Direction): readonly string[] {
     return Object.entries(released).flatMap(([type, { schema = {} }]) => {
       const now = today?.[type];
-      return now ? this.#schemas(schema, now.schema ?? {}, at, direction) : [`${at}: ${type} is gone`];
+      return now ? this.#schemas(schema, now.schema ?? {}, at, direction) : [`${at}: ${type} was removed`];
     });
   }
 
@@ -129,11 +129,11 @@ class OperationBreaks {
     if (isNamed && this.#open.has(pair)) return [];
     this.#open.add(pair);
     const [before, now] = [alternatives(released, this.released), alternatives(today, this.today)];
-    // What clients send must still be taken, and what they are answered must still be something they know.
-    const [given, taken] = direction === 'sent' ? [before, now] : [now, before];
+    // Everything that clients send must still be accepted, and everything returned must still be something they know.
+    const [given, taken] = direction === 'request' ? [before, now] : [now, before];
     const found = given.flatMap((one) => {
       const tries = taken.map((other) =>
-        direction === 'sent' ? this.#shapes(one, other, at, direction) : this.#shapes(other, one, at, direction),
+        direction === 'request' ? this.#shapes(one, other, at, direction) : this.#shapes(other, one, at, direction),
       );
       return tries.reduce((best, each) => (each.length < best.length ? each : best));
     });
@@ -142,14 +142,14 @@ class OperationBreaks {
   }
 
   #shapes(released: Schema, today: Schema, at: string, direction: Direction): readonly string[] {
-    const [given, taken] = direction === 'sent' ? [released, today] : [today, released];
+    const [given, taken] = direction === 'request' ? [released, today] : [today, released];
     const isWider = taken.type === undefined || taken.type === given.type;
     if (!isWider && !(given.type === 'integer' && taken.type === 'number'))
       return [`${at} was ${released.type ?? 'anything'} and is ${today.type ?? 'anything'}`];
     const lost = (released.enum ?? []).filter((value) => today.enum && !today.enum.includes(value));
     return [
-      ...lost.map((value) => `${at}: ${JSON.stringify(value)} is gone`),
-      ...(direction === 'sent' ? narrowed(released, today, at) : changedFormat(released, today, at)),
+      ...lost.map((value) => `${at}: ${JSON.stringify(value)} was removed`),
+      ...(direction === 'request' ? narrowed(released, today, at) : changedFormat(released, today, at)),
       ...this.#members(released, today, at, direction),
       ...(released.items && today.items ? this.#schemas(released.items, today.items, `${at}[]`, direction) : []),
     ];
@@ -158,21 +158,21 @@ class OperationBreaks {
   #members(released: Schema, today: Schema, at: string, direction: Direction): readonly string[] {
     const { properties: now = {}, required: mustNow = [] } = today;
     const { properties: before = {}, required: mustBefore = [] } = released;
-    const [must, mustToo] = direction === 'sent' ? [mustNow, mustBefore] : [mustBefore, mustNow];
-    const told = direction === 'sent' ? 'is newly required' : 'may newly be missing';
+    const [must, mustToo] = direction === 'request' ? [mustNow, mustBefore] : [mustBefore, mustNow];
+    const told = direction === 'request' ? 'is newly required' : 'may now be missing';
     return [
       ...must
         .filter((name) => !mustToo.includes(name) && !this.#isThereForAll(now[name]))
         .map((name) => `${at}.${name} ${told}`),
       ...Object.entries(before).flatMap(([name, schema]) => {
         const kept = now[name];
-        return kept ? this.#schemas(schema, kept, `${at}.${name}`, direction) : [`${at}.${name} is gone`];
+        return kept ? this.#schemas(schema, kept, `${at}.${name}`, direction) : [`${at}.${name} was removed`];
       }),
       ...this.#otherMembers(released, today, at, direction),
     ];
   }
 
-  /** It is left out for those alone who send a parameter that the program does not know. */
+  /** Whether the field is omitted only for a parameter that clients of the release cannot send. */
   #isThereForAll(member: Schema | undefined): boolean {
     const parameter = member?.['x-left-out-by'];
     return typeof parameter === 'string' && !this.#known.has(parameter);
@@ -182,11 +182,13 @@ class OperationBreaks {
     const { additionalProperties: before = true } = released;
     const { additionalProperties: now = true } = today;
     if (typeof before === 'object' && typeof now === 'object') return this.#schemas(before, now, `${at}.*`, direction);
-    return direction === 'sent' && before !== false && now !== true ? [`${at} takes no other members any more`] : [];
+    return direction === 'request' && before !== false && now !== true
+      ? [`${at} no longer accepts additional fields`]
+      : [];
   }
 }
 
-/** A schema as the shapes that it allows, without references. */
+/** Expands a schema into the alternative shapes that it allows, with references resolved. */
 function alternatives(schema: Schema, document: ApiDocument): readonly Schema[] {
   const { $ref, allOf = [], anyOf, oneOf, nullable, ...own } = schema;
   const parts = [...($ref === undefined ? [] : [named($ref, document)]), ...allOf];
@@ -226,10 +228,10 @@ function narrowed(released: Schema, today: Schema, at: string): readonly string[
     ...(today.format === undefined || isSameFormat(released, today) ? [] : ['format']),
     ...(today.enum && !released.enum ? ['enum'] : []),
   ];
-  return names.map((name) => `${at} is taken more narrowly: ${name} ${JSON.stringify(today[name])}`);
+  return names.map((name) => `${at} is more restrictive: ${name} ${JSON.stringify(today[name])}`);
 }
 
-/** `int64` says of an integer that it may be large, and refuses none that JavaScript holds. */
+/** Adding `int64` only says that an integer may be large. It rejects no value that JavaScript can represent. */
 const isSameFormat = (released: Schema, today: Schema): boolean =>
   released.format === today.format || (released.format === undefined && today.format === 'int64');
 

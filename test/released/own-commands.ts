@@ -4,7 +4,9 @@ import type { KnownCommands } from './compare-commands';
 
 const register = join(__dirname, '..', 'sim', 'register.cjs');
 
-/** Those of the programs of this build, from a process of its own: Jest cannot load all that `cg` is made of. */
+/**
+ * Returns the commands of this build's programs. Uses a child process, because Jest cannot load all of `cg`'s modules.
+ */
 export function ownCommands(): KnownCommands {
   const printing = ['--no-warnings', '--require', register, join(__dirname, 'print-commands.ts')];
   return JSON.parse(execFileSync(process.execPath, printing, { encoding: 'utf8' })) as KnownCommands;

@@ -1,11 +1,11 @@
-/** The users in the stored data, who also ask the recorded questions. */
+/** The users in the recorded data. The recorded requests are sent as them. */
 export const people = {
   admin: { email: 'admin@example.com', password: 'the first administrator' },
   olga: { email: 'olga@example.com', password: 'Пароль Ольги, длинный' },
 } as const;
 export type Person = keyof typeof people;
 
-/** The header of somebody who is logged in. */
+/** Logs in and returns the Authorization header value. */
 export async function logIn(url: string, person: Person): Promise<string> {
   const answer = await fetch(`${url}/v1/auth/login`, {
     method: 'POST',

@@ -8,12 +8,12 @@ import type { StoryApiKey } from './story/first-routes';
 import type { SsoCredentials } from './story/sso';
 import type { ToldWebhook } from './story/webhooks';
 
-/** A read that was answered by the release, and is put to each later build. */
+/** A read-only request that was recorded against a release, and is replayed against every later build. */
 export interface Question {
   readonly path: string;
-  /** Sent with POST, to routes that check something or say what would be done, and to repeat a request. Writes nothing. */
+  /** If set, the request is a POST: a validation, a dry run or an idempotent retry. It writes nothing. */
   readonly body?: unknown;
-  /** Who is logged in; nobody where the API key in the path or in `headers` is the credential. */
+  /** The user to log in as. Undefined if the credential is in the path or in `headers`. */
   readonly as?: Person;
   readonly headers?: Readonly<Record<string, string>>;
 }
@@ -29,10 +29,10 @@ export type Answered = Question & Answer;
 
 /** The content of `answers.json.br`. */
 export interface KeptAnswers {
-  /** What the clock of the node said. */
+  /** The node's clock at the time of the recording. */
   readonly askedAt: string;
   readonly answers: readonly Answered[];
-  /** Of releases that have webhooks. */
+  /** Present for releases that have webhooks. */
   readonly webhooks?: readonly ToldWebhook[];
   /** Releases from 0.3.0 on have the following fields. */
   readonly secretsKeys?: string;
@@ -42,12 +42,12 @@ export interface KeptAnswers {
 
 export type Tokens = Readonly<Record<Person, string>>;
 
-/** Questions to every route that reads. `until` is the end of the story: what is on record later is not asked for. */
+/** Yields requests for every read route. `until` is the end of the scenario, and excludes later audit records. */
 export function* questionsAbout(story: Story, until: string): Generator<Question> {
   for (const path of ['/health', '/ready', '/metrics', '/problems', '/problems/version-conflict']) yield { path };
   for (const as of Object.keys(people) as Person[]) {
     for (const question of askedByEverybody(story, until)) yield { ...question, as };
-    // Who may read one thing may read the others, so the histories are asked for once.
+    // All of these need the same permission, so they are requested as only one user.
     if (as === 'admin') for (const question of askedByOne(story, until)) yield { ...question, as };
   }
   for (const token of story.tokens)
@@ -141,7 +141,7 @@ function* aboutApiKey({ apiKey, configs }: StoryApiKey): Generator<Question> {
   yield { path: '/v1/read/web', headers };
 }
 
-/** With this a stream begins with everything that is watched. */
+/** Makes a stream start with a resync of everything that it watches. */
 const fromTheStart = { 'last-event-id': '0' };
 
 export const logInAll = async (url: string): Promise<Tokens> => ({
@@ -163,7 +163,7 @@ export async function ask(url: string, { path, as, headers = {}, body }: Questio
   return { status: answer.status, type, etag: answer.headers.get('etag'), text };
 }
 
-/** The data of the first event of a stream that does not end. */
+/** Returns the data of the first event of an open-ended stream. */
 async function firstEvent(answer: Response): Promise<string> {
   const decoder = new TextDecoder();
   let text = '';
@@ -172,5 +172,5 @@ async function firstEvent(answer: Response): Promise<string> {
     const event = /^event: \w+\ndata: ([^\n]*)\n\n/m.exec(text);
     if (event?.[1] !== undefined) return event[1];
   }
-  throw new Error(`the stream ended before an event came: ${text}`);
+  throw new Error(`the stream ended before its first event: ${text}`);
 }

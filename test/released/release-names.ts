@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 
-/** Of every release that is kept here. */
+/** The versions of all recorded releases. */
 export const releaseNames: readonly string[] = readdirSync(__dirname, { withFileTypes: true })
   .filter((entry) => entry.isDirectory() && /^\d/.test(entry.name))
   .map(({ name }) => name);

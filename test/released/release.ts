@@ -10,28 +10,28 @@ import type { PendingChange } from './story/change-requests';
 import type { SsoCredentials } from './story/sso';
 import type { ToldWebhook } from './story/webhooks';
 
-/** The questions that are asked at the same time. */
+/** The number of requests replayed concurrently. */
 const mostAtOnce = 4;
 
-/** On a busy machine a node may be unready for a moment. */
+/** On a busy machine the node may briefly be unready. */
 const whenReady = (today: () => Promise<Answer>): Promise<Answer> =>
   eventually('the node is ready', async () => {
     const answer = await today();
     return answer.status === 200 ? answer : undefined;
   });
 
-/** For a node that is to answer at this time as it did, or as another will. */
+/** The environment for a node whose clock starts at this time, for recording or replaying. */
 export const variablesAt = (time: string, secretsKeys?: string): Readonly<Record<string, string>> => ({
   ADMIN_PASSWORD: people.admin.password,
   ...(secretsKeys !== undefined && { SECRETS_KEYS: secretsKeys }),
   NODE_OPTIONS: `--require=${join(__dirname, 'clock.cjs')}`,
   CLOCK_STARTS_AT: time,
-  // A busy machine is no reason to refuse a large diff, and the questions come as fast as they are answered.
+  // A large diff must not time out on a busy machine, and the requests are sent as fast as possible.
   REQUEST_TIMEOUT: '10m',
   RATE_LIMIT_ADMIN: '600000',
 });
 
-/** What a release stored and answered, and how a node of today is held to it. */
+/** The recorded data and responses of a release, and the checks of a current node against them. */
 export class Release {
   readonly answers: readonly Answered[];
   readonly webhooks: readonly ToldWebhook[];
@@ -50,12 +50,12 @@ export class Release {
     this.secretsKeys = kept.secretsKeys;
   }
 
-  /** For a node that is to answer as the release did. */
+  /** The environment for a node that replays this recording. */
   get variables(): Readonly<Record<string, string>> {
     return variablesAt(this.askedAt, this.secretsKeys);
   }
 
-  /** The newest event id that its clients hold. */
+  /** The latest event ID that the release's clients have. */
   get lastIndex(): number {
     const cluster = this.answers.find(({ path, status }) => path === '/v1/cluster' && status === 200);
     return (JSON.parse(cluster?.text ?? '') as { appliedIndex: number }).appliedIndex;
@@ -69,17 +69,17 @@ export class Release {
     unpackDirectory(this.file('data-directory.tar.br'), dataDir);
   }
 
-  /** Into a node that nobody has used. */
+  /** Restores the backup into an empty node. */
   async restoreInto(url: string, backup: Buffer = readFileSync(this.file('backup.gz'))): Promise<void> {
     const restored = await fetch(`${url}/v1/cluster/restore`, {
       method: 'POST',
       headers: { authorization: await logIn(url, 'admin'), 'content-type': 'application/gzip' },
       body: new Uint8Array(backup),
     });
-    if (!restored.ok) throw new Error(`the backup is refused: ${await restored.text()}`);
+    if (!restored.ok) throw new Error(`the backup was rejected: ${await restored.text()}`);
   }
 
-  /** Everything that the node answers otherwise than the release, by what was asked. */
+  /** Replays the requests, and returns the differences from the recorded responses, by request. */
   async changedAnswers(url: string, asked = this.answers, tokens?: Tokens): Promise<object> {
     const known = tokens ?? (await logInAll(url));
     const changed: Record<string, readonly string[]> = {};
@@ -96,8 +96,8 @@ export class Release {
   }
 
   /**
-   * What a node answers that was restored from the backup. It belongs to a new cluster, which knows no earlier requests
-   * or deliveries, and calls no webhooks until they have another secret.
+   * The expected responses of a node restored from the backup. It belongs to a new cluster, which has no idempotency
+   * records or deliveries, and whose webhooks are disabled until their secrets are rotated.
    */
   get answersOfBackup(): readonly Answered[] {
     return this.answers

@@ -15,24 +15,24 @@ import { releaseNames } from './release-names';
 const root = join(__dirname, '..', '..');
 const textOf = (...path: readonly string[]): string => readFileSync(join(...path), 'utf8');
 
-it('upgrade.md promises it for every release, those before 1.0 too', () => {
+it('upgrade.md promises compatibility for every release, including those before 1.0', () => {
   const [, promised = ''] = textOf(root, 'docs', 'operate', 'upgrade.md').split('## What is promised\n');
   expect(promised).toMatch(/works with every later one, whatever its number/);
   expect(promised).not.toMatch(/may break|before 1\.0/i);
 });
 
-it('the suites of clusters know the build of every release', () => {
+it('the cluster tests know the build of every release', () => {
   expect(Object.keys(releasedBuilds)).toEqual(releaseNames);
 });
 
-describe.each(releaseNames)('a program or a server that was set up with release %s', (release) => {
-  it('finds the API that it knows', () => {
+describe.each(releaseNames)('compatibility with release %s', (release) => {
+  it('has no breaking API changes', () => {
     const document = (...path: readonly string[]) => parse(textOf(...path)) as ApiDocument;
     const released = document(__dirname, release, 'openapi.yaml');
     expect(apiBreaks(released, document(root, 'openapi', 'openapi.yaml'))).toEqual([]);
   });
 
-  it('may name every variable of the environment, with the values that it took', () => {
+  it('still accepts every environment variable with its example value', () => {
     const known = new Map<string, Setting<unknown>>(Object.values(settings).map((setting) => [setting.name, setting]));
     const examples = [...textOf(__dirname, release, 'env.example').matchAll(/^# ([A-Z_0-9]+)=(.*)$/gm)];
     expect(examples.length).toBeGreaterThan(40);
@@ -43,16 +43,16 @@ describe.each(releaseNames)('a program or a server that was set up with release 
     }
   });
 
-  // Release 0.1.0 had commands of npm alone.
+  // Release 0.1.0 had only npm scripts.
   const commands = join(__dirname, release, 'commands.json');
   if (existsSync(commands))
-    it('may type every command, with the options that it took', () => {
+    it('still accepts every command with its options', () => {
       expect(commandBreaks(JSON.parse(textOf(commands)) as KnownCommands, ownCommands())).toEqual([]);
       const { bin } = JSON.parse(textOf(root, 'package.json')) as { bin: object };
       expect(Object.keys(bin)).toEqual(expect.arrayContaining(['config-guardian', 'cg']));
     });
 
-  it('finds the commands of npm', () => {
+  it('still has the npm scripts', () => {
     const { scripts } = JSON.parse(textOf(root, 'package.json')) as { scripts: object };
     const operators = ['build', 'start', 'cluster', 'backup', 'restore', 'recover', 'migration:revert'];
     expect(Object.keys(scripts)).toEqual(expect.arrayContaining(operators));

@@ -9,10 +9,10 @@ import { ask, logInAll } from './questions';
 import { Release } from './release';
 import { releaseNames } from './release-names';
 
-/** For a start and for all questions, on a busy machine. */
+/** Enough for startup and all recorded requests on a busy machine. */
 const patienceMs = 240_000;
 
-describe.each(releaseNames)('what release %s stored', (name) => {
+describe.each(releaseNames)('the data stored by release %s', (name) => {
   const release = new Release(name);
   const directory = temporaryDirectory();
   let node: NodeProcess | undefined;
@@ -20,7 +20,7 @@ describe.each(releaseNames)('what release %s stored', (name) => {
   afterAll(() => directory.remove());
 
   it(
-    'opens whole from its data directory, and the ETags and indexes that its clients hold stay good',
+    "loads completely from its data directory, and clients' ETags and indexes stay valid",
     async () => {
       const dataDir = join(directory.path, 'data');
       release.unpackTo(dataDir);
@@ -34,13 +34,13 @@ describe.each(releaseNames)('what release %s stored', (name) => {
       const held = tagged.filter(({ path }) => /\/(read|configs)\b/.test(path));
       expect(held.length).toBeGreaterThan(50);
       for (const answer of held) {
-        // Without the second header fetch asks for an answer that no cache has seen.
+        // Without an explicit Cache-Control, fetch adds `no-cache` to a conditional request, which prevents a 304.
         const conditional = { 'if-none-match': String(answer.etag), 'cache-control': 'max-age=0' };
         const { status } = await ask(url, { ...answer, headers: { ...answer.headers, ...conditional } }, tokens);
         expect({ path: answer.path, status }).toEqual({ path: answer.path, status: 304 });
       }
-      // Release 0.1.0 did not tell a change of the caller's role or of a reference by the ETag. Those bring the whole once.
-      // Encrypting the URL of a chat webhook changes its ETag too.
+      // In release 0.1.0, ETags did not reflect the caller's role or schema references, so those responses are sent in
+      // full once. Encrypting the URL of a chat webhook changes its ETag too.
       const others = tagged.filter((answer) => !held.includes(answer) && !chatWebhook.test(answer.text));
       expect(others.length).toBeGreaterThan(5);
       for (const answer of others) {
@@ -76,7 +76,7 @@ describe.each(releaseNames)('what release %s stored', (name) => {
     2 * patienceMs,
   );
 
-  it.each(['main', 'backup-command', 'restore', 'recover'])('is served by %s.js at the same place', (program) => {
+  it.each(['main', 'backup-command', 'restore', 'recover'])('is still served by %s.js at the same path', (program) => {
     expect(existsSync(join('dist', 'apps', 'server', 'src', `${program}.js`))).toBe(true);
   });
 });

@@ -20,19 +20,22 @@ import { tellTokenOfOneDay, tellTokens } from './story/tokens';
 import type { ToldWebhook } from './story/webhooks';
 import { Receivers, tellChatWebhook, tellUnheardWebhook, tellWebhooks } from './story/webhooks';
 
-/** What the questions ask about. What was deleted is in it as well: its history stays, or it is answered with 404. */
+/**
+ * The resources that the recorded requests refer to. Deleted ones are included, because they still have a history or
+ * return 404.
+ */
 export interface Story {
   readonly users: readonly string[];
   readonly projects: readonly StoryProject[];
   readonly schemas: readonly ToldSchema[];
   readonly apiKeys: readonly StoryApiKey[];
   readonly changesets: readonly string[];
-  /** Of programs: good, revoked and expired ones. */
+  /** API tokens: valid, revoked and expired ones. */
   readonly tokens: readonly string[];
   readonly webhooks: readonly ToldWebhook[];
   readonly repeats: readonly RepeatableRequest[];
   readonly changeRequests: readonly string[];
-  /** The log indexes of the newest changes of configs. */
+  /** The log indexes of the latest config changes. */
   readonly activity: readonly number[];
   readonly pendingChanges: readonly PendingChange[];
   readonly sso: SsoCredentials;
@@ -42,14 +45,15 @@ type StartNode = (daysAgo: number, variables: Readonly<Record<string, string>>) 
 
 export interface StoryProject {
   readonly id: string;
-  /** The newest version of each key that ever was. */
+  /** The latest version of every key that ever existed. */
   readonly configs: Readonly<Record<string, number>>;
 }
 
 /**
- * Uses an empty node as people do, so that every later build can repeat it. At the end each table has rows, and one thing
- * of each kind has been deleted. `nodeAt` starts the node, or starts it again, with a clock that is so many days behind,
- * and resolves with its address: some things end only after a day.
+ * Populates an empty node through the public API, so that every later build can run the same scenario. Afterwards every
+ * table has rows, and one resource of each kind has been deleted. `nodeAt` starts or restarts the node with its clock
+ * set back by the given number of days, and returns its URL. This is needed because some things expire only after a
+ * day.
  */
 export async function tellStory(nodeAt: StartNode): Promise<Story> {
   const receivers = await Receivers.start();
@@ -119,14 +123,14 @@ export async function tellStory(nodeAt: StartNode): Promise<Story> {
   }
 }
 
-/** Until then the node answers as in an upgrade, and refuses what the first release did not have. */
+/** Until then the node behaves as during an upgrade, and rejects features that the first release lacks. */
 const untilNewestVersion = (admin: ApiClient): Promise<true> =>
   eventually('the cluster runs at the newest version', async () => {
     const { clusterVersion } = await admin.ask<{ clusterVersion: number }>('GET', '/v1/cluster');
     return clusterVersion === newestClusterVersion;
   });
 
-/** Restores the empty node's own backup into it, so that its state goes on with that of a former cluster. */
+/** Restores the empty node's own backup into it, so that its state includes a former cluster. */
 export async function succeedItself(admin: ApiClient): Promise<void> {
   const headers = { authorization: admin.authorization };
   const backup = await fetch(`${admin.url}/v1/cluster/backup`, { headers });
@@ -135,5 +139,5 @@ export async function succeedItself(admin: ApiClient): Promise<void> {
     headers: { ...headers, 'content-type': 'application/gzip' },
     body: await backup.arrayBuffer(),
   });
-  if (!restored.ok) throw new Error(`the restore was answered with ${restored.status}: ${await restored.text()}`);
+  if (!restored.ok) throw new Error(`the restore returned ${restored.status}: ${await restored.text()}`);
 }

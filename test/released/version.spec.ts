@@ -19,11 +19,11 @@ const examples = filesIn('helm/examples').filter((path) => textOf(path).match(im
 const chart = 'helm/config-guardian/Chart.yaml';
 
 describe('the version of this build', () => {
-  it.each(['package.json', ...packages, chart])('is the version in %s', (path) => {
+  it.each(['package.json', ...packages, chart])('matches the version in %s', (path) => {
     expect(fieldsOf(path)['version']).toBe(release);
   });
 
-  it('is the tag of the image in the chart and in the examples', () => {
+  it('matches the image tag in the chart and the examples', () => {
     expect(fieldsOf(chart)['appVersion']).toBe(release);
     const tags = examples.flatMap((path) => Array.from(textOf(path).matchAll(imageTag), ([, tag]) => tag));
     expect(new Set(tags)).toEqual(new Set([`${release} # x-release-please-version`]));
@@ -35,11 +35,11 @@ describe('the version of this build', () => {
 });
 
 describe('the release tool', () => {
-  it('counts from the newest recorded release, or from this one while it is being released', () => {
+  it('starts from the newest recorded release, or from this version while it is being released', () => {
     expect([releaseNames.at(-1), release]).toContain(fieldsOf('.github/release-please-manifest.json')['.']);
   });
 
-  it('updates every file that holds the version', () => {
+  it('updates every file that contains the version', () => {
     type Config = { packages: { '.': { 'extra-files': readonly (string | { path: string })[] } } };
     const files = fieldsOf<Config>('.github/release-please-config.json').packages['.']['extra-files'];
     expect(new Set(files.map((file) => (typeof file === 'string' ? file : file.path)))).toEqual(
@@ -48,7 +48,7 @@ describe('the release tool', () => {
   });
 });
 
-it.each(Object.entries(releasedBuilds))('a node of release %s is shown with that version', (name, build) => {
+it.each(Object.entries(releasedBuilds))('a node of release %s is reported with that version', (name, build) => {
   const reported = fieldsOf<{ info: { version: string } }>(`test/released/${name}/openapi.yaml`).info.version;
   expect(releaseOf({ version: reported, clusterVersion: build.clusterVersion })).toBe(name);
 });

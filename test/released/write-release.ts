@@ -14,7 +14,7 @@ import { tellStory } from './story';
 import type { Story } from './story';
 import { storySecretsKeys } from './story/secrets';
 
-/** `npm run released -- VERSION`: keeps what this build makes in `test/released/VERSION`. */
+/** `npm run released -- VERSION` records this build's data and responses in `test/released/VERSION`. */
 const [version = ''] = process.argv.slice(2);
 if (!/^\d+\.\d+\.\d+$/.test(version)) throw new Error('Usage: npm run released -- VERSION');
 const target = join(process.cwd(), 'test', 'released', version);
@@ -40,15 +40,15 @@ async function write(): Promise<void> {
     const tokens = await logInAll(node.url);
     await refuseEmptyTables(dataDir);
     const backup = await fetch(`${node.url}/v1/cluster/backup`, { headers: { authorization: tokens.admin } });
-    if (!backup.ok) throw new Error(`the backup was answered with ${backup.status}`);
+    if (!backup.ok) throw new Error(`the backup returned ${backup.status}`);
     const backupFile = Buffer.from(await backup.arrayBuffer());
     await node.stop();
     mkdirSync(target, { recursive: true });
     writeFileSync(join(target, 'backup.gz'), backupFile);
     const pidFile = join(dataDir, 'postgres', 'cluster', 'postmaster.pid');
-    await eventually('its PostgreSQL has ended too', () => !existsSync(pidFile));
+    await eventually('its PostgreSQL has stopped too', () => !existsSync(pidFile));
     packDirectory(dataDir, join(target, 'data-directory.tar.br'));
-    // Started again, as every later build finds the directory.
+    // Restart before recording, because every later build also starts from the stored directory.
     const askedAt = new Date().toISOString();
     node = await NodeProcess.on(dataDir, variablesAt(askedAt, storySecretsKeys));
     await node.start();
@@ -60,20 +60,21 @@ async function write(): Promise<void> {
     copyFileSync(join('openapi', 'openapi.yaml'), join(target, 'openapi.yaml'));
     copyFileSync('.env.example', join(target, 'env.example'));
     writeFileSync(join(target, 'commands.json'), `${JSON.stringify(ownCommands(), null, 2)}\n`);
-    process.stdout.write(`${answers.length} answers are kept in ${target}\n`);
+    process.stdout.write(`Recorded ${answers.length} responses in ${target}\n`);
   } finally {
     await node.stop();
     directory.remove();
   }
 }
 
-/** A table without rows here would not be checked in later builds. */
+/** A table that is empty here would not be checked in later builds. */
 async function refuseEmptyTables(dataDir: string): Promise<void> {
   const server = new EmbeddedServer(dataDir);
   const tables = await server.query(`SELECT tablename AS name FROM pg_tables WHERE schemaname = 'public' ORDER BY 1`);
   for (const { name } of tables) {
     const rows = await server.query(`SELECT 1 FROM "${String(name)}" LIMIT 1`);
-    if (rows.length === 0) throw new Error(`the story leaves the table ${String(name)} empty: let it make a row there`);
+    if (rows.length === 0)
+      throw new Error(`the scenario leaves the table ${String(name)} empty; extend it to create a row there`);
   }
 }
 
@@ -95,7 +96,7 @@ function refuseUnasked(answers: readonly Answered[]): void {
       return !asked.some((each) => pattern.test(each));
     });
   if (unasked.length > 0)
-    throw new Error(`no question was answered by ${unasked.map(({ path }) => path).join(', ')}: add one`);
+    throw new Error(`no successful request was recorded for ${unasked.map(({ path }) => path).join(', ')}; add one`);
 }
 
 void write();

@@ -2,9 +2,9 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 /**
- * The build of this checkout as its next release could be. `configs`, `projects` and `users` have another column. The
- * next cluster version brings a new version of `config.update` that writes this column and has a longer audit record. A
- * few modules of the real build are replaced before it starts.
+ * Simulates a future release by patching a few modules of the current build before it starts. It adds a column to
+ * `configs`, `projects` and `users`, and a cluster version with a new `config.update` that writes this column and has a
+ * longer audit summary.
  */
 const main = (built: string): string => `
 const from = (path) => require.resolve(${JSON.stringify(built)} + '/' + path);
@@ -54,7 +54,7 @@ require(from('main.js'));
 `;
 
 /**
- * Writes the main.js of the next release into the directory, and returns its path. It loads the build of this checkout.
+ * Writes the entry point of the simulated release into the directory, and returns its path. It loads the current build.
  */
 export function writeNextRelease(directory: string): string {
   const entry = join(directory, 'next-release.js');

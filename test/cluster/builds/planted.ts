@@ -3,18 +3,15 @@ import { join } from 'node:path';
 
 export interface Plant {
   readonly name: string;
-  /** The path below `dist`. */
+  /** The path relative to `dist`. */
   readonly file: string;
   readonly right: string;
   readonly wrong: string;
-  /** The variables that a node needs to reach the changed line. */
+  /** Environment variables that a node needs in order to reach the mutated line. */
   readonly variables?: Readonly<Record<string, string>>;
 }
 
-/**
- * A leader answers reads from what it knows to be committed, without a round that would reveal that there is another
- * leader.
- */
+/** The leader serves reads from its own commit index, without the round that would reveal a newer leader. */
 export const unconfirmedReads: Plant = {
   name: 'unconfirmed-reads',
   file: 'libs/raft/src/read-index.js',
@@ -22,7 +19,7 @@ export const unconfirmedReads: Plant = {
   wrong: 'if (log.committed < leadsFrom) this.early.push(origin); else if (true) this.answer(origin, log.committed);',
 };
 
-/** Reads before Express are answered from the state of the node without a confirmation. */
+/** The fast path serves reads from the node's state without confirming it. */
 export const unconfirmedFastReads: Plant = {
   name: 'unconfirmed-fast-reads',
   file: 'apps/server/src/read/fast/node-read-source.js',
@@ -30,7 +27,7 @@ export const unconfirmedFastReads: Plant = {
   wrong: 'observedRound)(this.node.observed, Promise.resolve());',
 };
 
-/** Read workers ask the node for its state, but not for a confirmed round. */
+/** Read workers sync with the node, but do not wait for a confirmed round. */
 export const unconfirmedWorkers: Plant = {
   name: 'unconfirmed-workers',
   file: 'apps/server/src/read/workers/replica.js',
@@ -39,7 +36,7 @@ export const unconfirmedWorkers: Plant = {
   variables: { READ_WORKERS: '1' },
 };
 
-/** A node answers `local` reads from a state of any age, whatever `maxStaleness` says. */
+/** A node serves `local` reads from state of any age, ignoring `maxStaleness`. */
 export const unboundedStaleness: Plant = {
   name: 'unbounded-staleness',
   file: 'apps/server/src/consensus/read-barrier.js',
@@ -47,7 +44,7 @@ export const unboundedStaleness: Plant = {
   wrong: 'if (false)',
 };
 
-/** The items of a changeset are written one after the other, each in its own entry. */
+/** The items of a changeset are written one at a time, each in its own log entry. */
 export const changesetsItemByItem: Plant = {
   name: 'changesets-item-by-item',
   file: 'apps/server/src/changesets/changeset-writer.js',
@@ -65,14 +62,15 @@ export const changesetsItemByItem: Plant = {
     return { ...last, result: { ...last.result, items: done } };`,
 };
 
-/** Copies the build of this checkout with one line changed, and returns its main.js. */
+/** Copies the current build with one line mutated, and returns the path of its main.js. */
 export function writePlanted(directory: string, { name, file, right, wrong }: Plant): string {
   const built = join(directory, name);
   cpSync(join(process.cwd(), 'dist'), join(built, 'dist'), { recursive: true });
   symlinkSync(join(process.cwd(), 'node_modules'), join(built, 'node_modules'));
   const path = join(built, 'dist', file);
   const code = readFileSync(path, 'utf8');
-  if (code.split(right).length !== 2) throw new Error(`there is no such line in ${path}: ${right}`);
+  if (code.split(right).length !== 2)
+    throw new Error(`the line to mutate does not occur exactly once in ${path}: ${right}`);
   writeFileSync(path, code.replace(right, wrong));
   return join(built, 'dist', 'apps', 'server', 'src', 'main.js');
 }

@@ -3,7 +3,7 @@ import { copyFileSync, mkdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Lacking } from '../../support/lacking';
 
-/** Every later release has to work with the data of these, and with members that still run them. */
+/** Every later release must work with the data of these releases, and with nodes that still run them. */
 export const releasedBuilds = {
   '0.1.0': { commit: 'c0fcd51', clusterVersion: 1 },
   '0.2.0': { commit: 'a8c85aed', clusterVersion: 2 },
@@ -17,19 +17,19 @@ export function withoutRelease(name: ReleasedBuild): Lacking {
     execFileSync('git', ['cat-file', '-e', `${commit}^{commit}`], { stdio: 'ignore' });
     return undefined;
   } catch {
-    return `the history of this checkout does not reach back to release ${name} (${commit}): git fetch --unshallow`;
+    return `this checkout's history does not include release ${name} (${commit}); run git fetch --unshallow`;
   }
 }
 
-/** Builds the release in the directory, with the packages of this checkout, and resolves with its main.js. */
+/** Builds the release in the directory, using this checkout's dependencies, and returns the path of its main.js. */
 export function buildRelease(name: ReleasedBuild, directory: string): string {
   const checkout = join(directory, name);
   mkdirSync(checkout);
   const archive = execFileSync('git', ['archive', releasedBuilds[name].commit], { maxBuffer: 2 ** 28 });
   execFileSync('tar', ['-x', '-C', checkout], { input: archive });
   symlinkSync(join(process.cwd(), 'node_modules'), join(checkout, 'node_modules'));
-  // The build script of a release may need packages that this checkout no longer has. The present one compiles to the
-  // same code.
+  // A release's own build script may need packages that are no longer installed. The current script produces the same
+  // output.
   const build = join(checkout, 'scripts', 'build.mjs');
   copyFileSync(join(process.cwd(), 'scripts', 'build.mjs'), build);
   execFileSync(process.execPath, [build], { stdio: 'pipe' });

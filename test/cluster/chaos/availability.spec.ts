@@ -1,7 +1,7 @@
 import { Availability, percent } from './availability';
 
-describe('the availability that clients feel', () => {
-  it('counts what took too long as failed', () => {
+describe('Availability', () => {
+  it('counts slow operations as failed', () => {
     const reads = new Availability('reads', 100);
     reads.add([1, 2, 100]);
     reads.add([101]);
@@ -9,14 +9,14 @@ describe('the availability that clients feel', () => {
     expect(reads.text).toContain('4 operations, 75.000 % within 100 ms, 100.000 % within 1000 ms');
   });
 
-  it('counts what was due and never answered as failed', () => {
+  it('counts operations that never completed as failed', () => {
     const reads = new Availability('reads', 100);
     reads.add([1, 1, 1]);
     reads.expect(4);
     expect(reads.share).toBe(0.75);
   });
 
-  it('is none when nobody asked', () => {
+  it('is zero without any operations', () => {
     expect(new Availability('writes', 100).share).toBe(0);
   });
 

@@ -1,7 +1,4 @@
-/**
- * Availability as clients see it: an operation that takes longer than they wait has failed, even if it is answered
- * later.
- */
+/** Availability as clients see it: an operation that exceeds their timeout has failed, even if it completes later. */
 export class Availability {
   readonly #times: number[] = [];
   #due = 0;
@@ -15,7 +12,7 @@ export class Availability {
     for (const time of times) this.#times.push(time);
   }
 
-  /** The number of operations that were due. Those that were never answered have failed too. */
+  /** Sets the number of operations that were due. Any that never completed count as failed. */
   expect(count: number): void {
     this.#due = count;
   }
@@ -24,7 +21,7 @@ export class Availability {
     return Math.max(this.#due, this.#times.length);
   }
 
-  /** The share of successful operations, from 0 to 1. */
+  /** The fraction of successful operations, from 0 to 1. */
   get share(): number {
     return this.#shareWithin(this.withinMs);
   }

@@ -9,22 +9,22 @@ import { Availability } from './availability';
 
 const keys = Array.from({ length: 4 }, (_, n) => `config-${n + 1}`);
 const watchersEach = 1;
-/** How long a client repeats an operation before it counts as failed. */
+/** An operation counts as failed if it takes longer than this, including retries. */
 const withinMs = 5_000;
-/** An operation that is still unanswered after this time is not unavailability but a defect. */
+/** An operation that is still pending after this long indicates a bug rather than unavailability. */
 const patienceMs = 60_000;
 const writes = { everyMs: 250, requestMs: 1_000, patienceMs };
 const reads = { everyMs: 200, requestMs: 1_000, patienceMs };
 
 /**
- * Writers, readers that must never see anything older than the last acknowledged write, and watchers that must not miss
- * a change.
+ * The chaos workload: writers, readers that must never see data older than the last acknowledged write, and watchers
+ * that must not miss a change.
  */
 export class ChaosClients {
   readonly availabilities = {
     writes: new Availability('writes', withinMs),
     reads: new Availability('linearizable reads', withinMs),
-    localReads: new Availability('local reads of at least an own write', withinMs),
+    localReads: new Availability('read-your-writes local reads', withinMs),
   };
 
   readonly #began = performance.now();
@@ -50,7 +50,7 @@ export class ChaosClients {
     return new ChaosClients(writers, readers, localReaders, watchers);
   }
 
-  /** Collects the new measurements and events. Call this regularly. */
+  /** Collects new measurements and events. Call this regularly. */
   collect(): void {
     for (const writer of this.writers) this.availabilities.writes.add(writer.drainTimes());
     for (const reader of this.readers) this.availabilities.reads.add(reader.drainTimes());
@@ -66,10 +66,10 @@ export class ChaosClients {
       sum((one) => one.reconnects),
       sum((one) => one.resyncs),
     ];
-    return `${this.watchers.length} watchers: ${changes} changes heard, ${again} connections anew, ${resyncs} resyncs`;
+    return `${this.watchers.length} watchers: ${changes} changes received, ${again} reconnects, ${resyncs} resyncs`;
   }
 
-  /** Stops the clients, and returns all failures. */
+  /** Stops the clients and returns all failures. */
   async stop(): Promise<readonly string[]> {
     this.#expect();
     await Promise.all([...this.readers, ...this.localReaders].map((reader) => reader.stop()));
@@ -81,7 +81,7 @@ export class ChaosClients {
     return [...told, ...lost, ...missed];
   }
 
-  /** Counts the operations whose time is over by now. */
+  /** Counts the operations whose deadline has passed. */
   #expect(): void {
     const ms = performance.now() - this.#began - withinMs;
     const due = ({ everyMs }: { everyMs: number }): number => Math.floor(Math.max(0, ms) / everyMs) * keys.length;
@@ -90,7 +90,7 @@ export class ChaosClients {
     this.availabilities.localReads.expect(due(reads));
   }
 
-  /** Waits until each watcher has the newest version of each config. Returns what is missing. */
+  /** Waits until every watcher has the latest version of every config, and returns what is still missing. */
   async #missed(): Promise<readonly string[]> {
     const lacking = (): string[] =>
       this.watchers.flatMap((watcher, n) => {
@@ -99,10 +99,11 @@ export class ChaosClients {
           .filter((writer) => watcher.versions.get(writer.key) !== writer.acknowledged + 1)
           .map(
             (writer) =>
-              `watcher ${n + 1} knows version ${watcher.versions.get(writer.key)} of ${writer.key}, not ${writer.acknowledged + 1}`,
+              `watcher ${n + 1} has version ${watcher.versions.get(writer.key)} of ${writer.key}, expected ` +
+              `${writer.acknowledged + 1}`,
           );
       });
-    await eventually('every watcher is told', () => lacking().length === 0).catch(() => undefined);
+    await eventually('every watcher is up to date', () => lacking().length === 0).catch(() => undefined);
     return lacking();
   }
 }

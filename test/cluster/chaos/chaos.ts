@@ -11,10 +11,9 @@ import { unexplainedErrors } from './log-errors';
 import { collectedMegabytes, holdings, isFlat } from './process-memory';
 
 /**
- * Runs three nodes with databases of their own and a Redis for clients that retry, while one part after the other is
- * killed, restarted and frozen. Prints what the clients noticed, the memory of the nodes for each minute, and logged
- * errors without an explanation. Fails if there are any, or if too many operations took too long. `npm run chaos [--
- * minutes seed]`
+ * Runs three nodes, each with its own database, plus Redis and retrying clients, while one component after another is
+ * killed, restarted or frozen. Prints client availability, each node's memory per minute, and unexplained log errors.
+ * Fails if there are any such errors, or if too many operations were slow. Usage: `npm run chaos [-- minutes seed]`
  */
 const [minutes = '15', seed = String(Date.now() % 1_000_000)] = process.argv.slice(2);
 const wanted = 0.999;
@@ -30,7 +29,7 @@ function print(line: string): void {
   process.stdout.write(`${((performance.now() - began) / 1000).toFixed(0).padStart(4)} s  ${line}\n`);
 }
 
-/** The memory of the node whose process is never ended, for each minute. */
+/** Memory samples, one per minute, of the node whose process is never restarted. */
 const lasting: number[] = [];
 
 async function observe(cluster: ClusterOfProcesses, clients: ChaosClients): Promise<void> {
@@ -53,20 +52,20 @@ async function disturb(cluster: ClusterOfProcesses, redis: RedisServer | undefin
   const [first, ...others] = (await Promise.all(cluster.nodes.map((node) => storedRows(node)))).map((rows) =>
     JSON.stringify(rows),
   );
-  if (others.some((rows) => rows !== first)) wrong.push('the nodes do not hold the same rows');
+  if (others.some((rows) => rows !== first)) wrong.push('the nodes have different rows');
   for (const availability of Object.values(clients.availabilities)) {
     print(availability.text);
-    if (availability.share < wanted) wrong.push(`${availability.what}: fewer than ${wanted * 100} % in time`);
+    if (availability.share < wanted) wrong.push(`${availability.what}: fewer than ${wanted * 100} % completed in time`);
   }
   print(clients.heard);
   const inMegabytes = lasting.map((megabytes) => megabytes.toFixed(0)).join(' ');
-  const flat = { true: 'flat', false: 'growing', undefined: 'too short to judge' }[`${isFlat(lasting)}`];
-  print(`the process that lived through it held by the minute, in MB: ${inMegabytes}: ${flat}`);
-  if (isFlat(lasting) === false) wrong.push('the memory of a process grows');
-  print(`${disturber.disturbances.length} disturbances, seed ${seed}`);
+  const flat = { true: 'flat', false: 'growing', undefined: 'too few samples' }[`${isFlat(lasting)}`];
+  print(`memory of the long-lived process per minute, in MB: ${inMegabytes}: ${flat}`);
+  if (isFlat(lasting) === false) wrong.push('the memory of the long-lived process keeps growing');
+  print(`${disturber.disturbances.length} faults injected, seed ${seed}`);
   for (const node of cluster.nodes) {
     const errors = unexplainedErrors(node.log, disturber.disturbances);
-    print(`${node.id}: ${errors.length} errors in its log that nothing explains`);
+    print(`${node.id}: ${errors.length} unexplained errors in its log`);
     wrong.push(...errors.map((line) => `${node.id} logged: ${line}`));
   }
   return wrong;
@@ -74,7 +73,7 @@ async function disturb(cluster: ClusterOfProcesses, redis: RedisServer | undefin
 
 async function main(): Promise<void> {
   const redis = withoutRedis === undefined ? await RedisServer.start() : undefined;
-  if (redis === undefined) print(`NOT CHECKED: faults of Redis: ${withoutRedis}`);
+  if (redis === undefined) print(`NOT CHECKED: Redis faults: ${withoutRedis}`);
   const variables = {
     NODE_OPTIONS: collecting,
     RATE_LIMIT_ADMIN: '1000000',
@@ -82,7 +81,7 @@ async function main(): Promise<void> {
     ...(redis && { REDIS_URL: redis.url, REDIS_MIRROR: 'true' }),
   };
   const cluster = await ClusterOfProcesses.create({ size: 3, databases: 'own', variables });
-  let wrong: readonly string[] = ['it did not come to its end'];
+  let wrong: readonly string[] = ['the run did not finish'];
   try {
     await cluster.start();
     wrong = await disturb(cluster, redis);
@@ -94,9 +93,9 @@ async function main(): Promise<void> {
   }
   if (wrong.length === 0) return rmSync(cluster.directory, { recursive: true, force: true });
   process.exitCode = 1;
-  for (const what of wrong.slice(0, 50)) print(`WRONG: ${what}`);
-  print(`${wrong.length} things are wrong; the logs are in ${cluster.directory}/logs`);
+  for (const what of wrong.slice(0, 50)) print(`FAILED: ${what}`);
+  print(`${wrong.length} failures; the logs are in ${cluster.directory}/logs`);
 }
 
-// Connections that clients keep open must not delay the end.
+// Exit explicitly, so that open client connections do not delay it.
 void main().finally(() => process.exit());

@@ -22,12 +22,12 @@ const calmMs = { from: 3_000, to: 8_000 };
 const lastsMs = { from: 500, to: 4_000 };
 const recoveryMs = 90_000;
 
-/** Disturbances that end a process. */
+/** Faults that end a process. */
 const ending: ReadonlySet<Kind> = new Set(['kill', 'restart']);
 
 /**
- * Breaks one part after the other, and waits each time until all is well again. The process of the last node is never
- * ended, so that it lives long enough to show a leak.
+ * Injects one fault at a time, and waits for the cluster to recover after each. The last node's process is never ended,
+ * so that it runs long enough to reveal a memory leak.
  */
 export class Disturber {
   readonly disturbances: Disturbance[] = [];
@@ -43,7 +43,7 @@ export class Disturber {
     this.#nemesis = new Nemesis(cluster);
   }
 
-  /** Ends only between two disturbances. */
+  /** Stops only between faults. */
   async run(goesOn: () => boolean): Promise<void> {
     while (goesOn()) {
       await wait(this.chance.between(calmMs.from, calmMs.to));
@@ -60,7 +60,7 @@ export class Disturber {
     const victim = await this.#strike(kind, place, ms);
     await this.#untilWell();
     this.disturbances.push({ fault: kind, from, to: Date.now() });
-    this.tell(`${kind} ${victim} for ${ms} ms; all was well again after ${Date.now() - from} ms`);
+    this.tell(`${kind} ${victim} for ${ms} ms; recovered after ${Date.now() - from} ms`);
   }
 
   async #spare(next: number): Promise<void> {
@@ -68,7 +68,7 @@ export class Disturber {
       await this.#nemesis.run([{ atMs: 0, fault: 'transfer', victims: [next], lastsMs: 0 }]);
   }
 
-  /** Each kind is used once before any is repeated. */
+  /** Uses each kind once before repeating any. */
   #nextKind(): Kind {
     const possible = everyKind.filter((kind) => this.redis !== undefined || !kind.startsWith('redis'));
     if (this.#waiting.length === 0) this.#waiting = this.chance.shuffled(possible);
@@ -77,7 +77,7 @@ export class Disturber {
 
   async #strike(kind: Kind, place: number, ms: number): Promise<string> {
     const node = this.cluster.nodes[place];
-    if (node === undefined) throw new Error(`there is no node ${place}`);
+    if (node === undefined) throw new Error(`node ${place} does not exist`);
     switch (kind) {
       case 'restart':
         await node.stop();

@@ -1,4 +1,4 @@
-/** The time from a deliberate fault until all was well again, by the wall clock, as in logs. */
+/** The period from an injected fault until recovery, in wall-clock time to match the logs. */
 export interface Disturbance {
   readonly fault: string;
   readonly from: number;
@@ -13,21 +13,21 @@ interface Line {
 }
 
 const errorLevel = 50;
-/** Requests that waited during a disturbance may log an error for this long after it. */
+/** Requests that were waiting during a fault may log an error for this long afterwards. */
 const graceMs = 10_000;
-/** Errors of a node that cannot reach a leader. Clients retry after them. */
+/** The statuses returned by a node that cannot reach a leader. Clients retry them. */
 const refusals: readonly number[] = [503, 504];
-/** Lines that a node prints beside its log for a user who starts it by hand. */
+/** The startup banner that a node prints in addition to its log. */
 const greeting = /^(Config Guardian|API docs|Data in|Log in as) {2,}/;
-/** Other errors that a fault must cause, by the fault. */
+/** Other errors that each fault is expected to cause. */
 const expected: Readonly<Record<string, RegExp>> = {
-  'database-crash': /^the embedded PostgreSQL ended \(SIGKILL\) and is started again$/,
+  'database-crash': /^embedded PostgreSQL exited \(SIGKILL\); restarting it$/,
 };
 
-/** Lines of level error and above, and output outside the log, that no disturbance explains. */
+/** Returns the log lines at level error or above, and any non-log output, that no injected fault explains. */
 export function unexplainedErrors(log: string, disturbances: readonly Disturbance[]): readonly string[] {
   return log.split('\n').filter((text) => {
-    // These are notes of the test about the process, and empty lines.
+    // Skip empty lines, the banner, and the test harness's notes about the process.
     if (text === '' || text.startsWith('--- ') || greeting.test(text)) return false;
     const line = lineIn(text);
     if (line === undefined) return true;

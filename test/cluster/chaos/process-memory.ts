@@ -8,7 +8,7 @@ interface Held {
 }
 
 /**
- * The memory of the node's process that is in RAM, and its open files. Undefined if there is no /proc, or no such
+ * Returns the resident memory and open file count of the node's process. Undefined if there is no /proc or no such
  * process.
  */
 export function held({ pid }: Pick<ClusterNode, 'pid'>): Held | undefined {
@@ -20,7 +20,7 @@ export function held({ pid }: Pick<ClusterNode, 'pid'>): Held | undefined {
   }
 }
 
-/** The memory in MB after a garbage collection, of a process that was started with `collecting`. */
+/** Returns the memory in MB after a garbage collection. The process must have been started with the GC options. */
 export async function collectedMegabytes(node: Pick<ClusterNode, 'pid'>): Promise<number | undefined> {
   if (node.pid === undefined) return undefined;
   await collect([node.pid]);
@@ -33,16 +33,16 @@ export function holdings(node: ClusterNode): string {
   const now = held(node);
   return now
     ? `${id} ${now.megabytes.toFixed(0)} MB and ${now.files} files after ${Math.round(node.uptimeMs / 1000)} s`
-    : `${id} cannot be measured (no /proc here, or it ended just now)`;
+    : `${id} cannot be measured (there is no /proc, or the process just exited)`;
 }
 
-/** Caches and compiled code fill up in the first minutes. Growth of this much after that is a leak. */
+/** Caches and compiled code grow during the first minutes. Growth beyond this factor after that is a leak. */
 const mostGrowth = 1.25;
 const least = 9;
 
 /**
- * Whether memory that was measured at equal intervals is constant: compares the median of its last third with that of
- * the third before. Undefined if there are too few measurements.
+ * Whether memory sampled at equal intervals has stopped growing. Compares the medians of the last two thirds of the
+ * samples. Returns undefined if there are too few.
  */
 export function isFlat(megabytes: readonly number[]): boolean | undefined {
   if (megabytes.length < least) return undefined;

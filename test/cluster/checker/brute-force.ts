@@ -1,7 +1,7 @@
 import type { Interval } from './linearizability';
 import type { Specification } from './versioned-config';
 
-/** Tries every possible order. For histories of a few operations, the real search must have the same result. */
+/** Tries every possible order. Serves as an oracle for the real search on small histories. */
 export function hasExplanation<State, Op extends Interval>(
   specification: Specification<State, Op>,
   operations: readonly Op[],

@@ -10,13 +10,13 @@ import type { ConfigState } from './versioned-config';
 export interface CheckedHistory {
   readonly operations: number;
   readonly keys: number;
-  /** The number of configurations that all searches visited together. */
+  /** The total number of configurations visited by all searches. */
   readonly configurations: number;
-  /** An explanation for each key that is not linearizable, and a line for each that could not be decided. */
+  /** An explanation for each key that is not linearizable, and a line for each undecided key. */
   readonly failures: readonly string[];
 }
 
-/** Linearizability is a property of each single object (Herlihy and Wing 1990), so every key is checked separately. */
+/** Linearizability is a local property (Herlihy and Wing 1990), so each key is checked separately. */
 export function checkHistory(history: readonly Operation[], limit = defaultLimit): CheckedHistory {
   const failures: string[] = [];
   let configurations = 0;
@@ -31,7 +31,7 @@ export function checkHistory(history: readonly Operation[], limit = defaultLimit
   return { operations: history.length, keys: keys.size, configurations, failures };
 }
 
-/** The history of one config. */
+/** Checks the history of one config. */
 export function checkConfig(operations: readonly Operation[], limit = defaultLimit): Verdict<ConfigState, Operation> {
   const told = operations.filter((operation) => !(operation.action.type === 'read' && isUnknown(operation)));
   return searchLinearization(versionedConfig(told), told, limit);
@@ -39,12 +39,12 @@ export function checkConfig(operations: readonly Operation[], limit = defaultLim
 
 export interface FailingPrefix {
   readonly operations: readonly Operation[];
-  /** The operation whose answer can no longer be explained. */
+  /** The operation whose response cannot be linearized. */
   readonly last: Operation;
   readonly verdict: Extract<Verdict<ConfigState, Operation>, { type: 'not-linearizable' }>;
 }
 
-/** All prefixes of a linearizable history are linearizable, so a binary search finds the shortest one that is not. */
+/** Every prefix of a linearizable history is linearizable, so binary search finds the shortest one that is not. */
 export function shortestFailingPrefix(operations: readonly Operation[], limit = defaultLimit): FailingPrefix {
   const returns = operations.filter((operation) => !isUnknown(operation)).sort((a, b) => a.returned - b.returned);
   const failing = (length: number): FailingPrefix | undefined => {
@@ -66,7 +66,7 @@ export function shortestFailingPrefix(operations: readonly Operation[], limit = 
   return shortest;
 }
 
-/** The history as it was known at that moment: running operations had no outcome yet. */
+/** Returns the history as known at that time: operations still in flight have no outcome yet. */
 function prefixUntil(operations: readonly Operation[], moment: number): readonly Operation[] {
   return operations
     .filter(({ called }) => called <= moment)

@@ -1,15 +1,15 @@
 import type { Action, Operation, Outcome } from './operation';
 
 /**
- * A history in short, an operation a line: `client call-return action -> outcome`, for example
+ * Parses a compact history notation with one operation per line: `client call-return action -> outcome`, for example
  *
  *     p 0-2 create a -> done 1
- *     q 1-3 write b @1 -> conflict 2        over version 1; `@*` over any version
+ *     q 1-3 write b @1 -> conflict 2        expects version 1; `@*` expects any version
  *     r 4-? delete @2 -> unknown            it never returned
  *     q 5-6 read -> found 2 b
  *
- * Moments are whole numbers; of equal ones a return comes before a call, as in real time it could have.
- * `client@node` names the node; a key other than `k` stands before the action as `key:`.
+ * Times are integers. At equal times, a return is ordered before a call.
+ * `client@node` names the node; a key other than `k` is written before the action as `key:`.
  */
 export function history(text: string): readonly Operation[] {
   return text
@@ -25,7 +25,7 @@ function operation(line: string, place: number): Operation {
   const [, client = '', node = 'node-1', from, to, key = 'k', action = '', outcome = ''] =
     form.exec(line) ?? wrong(line);
   const [calledMs, returnedMs] = [Number(from), to === '?' ? Infinity : Number(to)];
-  // Every call has its own moment, half a step from all returns.
+  // Give each call a unique time, half a step away from any return.
   const [called, returned] = [calledMs + 0.5 + place * 1e-6, returnedMs];
   return {
     client,
@@ -79,5 +79,5 @@ function outcomeOf(text: string): Outcome {
 }
 
 function wrong(text: string): never {
-  throw new SyntaxError(`not in the notation: ${text}`);
+  throw new SyntaxError(`invalid history notation: ${text}`);
 }

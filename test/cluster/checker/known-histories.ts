@@ -1,7 +1,7 @@
-/** Histories that a correct service can give. */
+/** Histories that a correct service can produce. */
 export const goodHistories: Readonly<Record<string, string>> = {
-  'nothing at all': '',
-  'a life of one config': `
+  'an empty history': '',
+  'the full lifecycle of one config': `
     p 0-1 create a -> done 1
     p 1-2 write b @1 -> done 2
     p 2-3 read -> found 2 b
@@ -9,7 +9,7 @@ export const goodHistories: Readonly<Record<string, string>> = {
     p 4-5 read -> missing
     p 5-6 create c -> done 4
     p 6-7 read -> found 4 c`,
-  'a read before anything was made': `
+  'a read before the config exists': `
     p 0-1 read -> missing
     q 1-2 create a -> done 1`,
   'a read during a write sees the old content': `
@@ -21,13 +21,13 @@ export const goodHistories: Readonly<Record<string, string>> = {
     p 2-6 write b @1 -> done 2
     q 3-4 read -> found 2 b
     q 5-7 read -> found 2 b`,
-  'two readers around the moment of a write': `
+  'two readers concurrent with a write': `
     p 0-1 create a -> done 1
     p 2-9 write b @1 -> done 2
     q 3-4 read -> found 1 a
     r 3-8 read -> found 2 b
     q 5-6 read -> found 2 b`,
-  'of two that expect the same version one wins': `
+  'two writes that expect the same version, of which one wins': `
     p 0-1 create a -> done 1
     p 2-5 write b @1 -> done 2
     q 2-5 write c @1 -> conflict 2
@@ -48,7 +48,7 @@ export const goodHistories: Readonly<Record<string, string>> = {
     p 2-? write b @1 -> unknown
     q 3-4 write c @1 -> done 2
     q 5-6 read -> found 2 c`,
-  'an unknown write that made a conflict before anyone read it': `
+  'an unknown write that caused a conflict before anyone read it': `
     p 0-1 create a -> done 1
     p 2-? write b @1 -> unknown
     q 3-4 write c @1 -> conflict 2
@@ -86,32 +86,32 @@ export const goodHistories: Readonly<Record<string, string>> = {
     p 2-5 delete @* -> done
     q 2-5 write b @* -> missing
     r 6-7 create c -> done 3`,
-  'a rollback is a new version with an old content': `
+  'a rollback is a new version with old content': `
     p 0-1 create a -> done 1
     p 1-2 write b @1 -> done 2
     p 2-3 write a @2 -> done 3
     q 3-4 read -> found 3 a`,
-  'answers of six clients that all overlap': `
+  'six overlapping operations': `
     p 0-9 create a -> done 1
     q 0-9 write b @1 -> done 2
     r 0-9 delete @2 -> done
     s 0-9 create d -> done 4
     t 0-9 read -> found 2 b
     u 0-9 read -> missing`,
-  'a conflict whose answer does not name the version': `
+  'a conflict response without the current version': `
     p 0-1 create a -> done 1
     p 1-2 write b @1 -> done 2
     q 3-4 write c @1 -> conflict`,
-  'keys do not know of each other': `
+  'independent keys': `
     p 0-1 x:create a -> done 1
     q 2-3 y:read -> missing
     q 4-5 y:create b -> done 1
     p 4-5 x:read -> found 1 a`,
 };
 
-/** Histories that no correct service can give, by the failure behind them. */
+/** Histories that no correct service can produce, named after the underlying bug. */
 export const badHistories: Readonly<Record<string, string>> = {
-  'stale read: a deposed leader answers from its memory': `
+  'stale read: a deposed leader serves its own state': `
     p@node-1 0-1 create a -> done 1
     p@node-2 2-3 write b @1 -> done 2
     q@node-1 4-5 read -> found 1 a`,
@@ -129,7 +129,7 @@ export const badHistories: Readonly<Record<string, string>> = {
     p 0-1 create a -> done 1
     p 2-5 write b @1 -> done 2
     q 2-5 write c @1 -> done 2`,
-  'lost update: the second version was never there': `
+  'lost update: an acknowledged write is overwritten': `
     p 0-1 create a -> done 1
     p 2-3 write b @1 -> done 2
     q 4-5 write c @1 -> done 2
@@ -138,7 +138,7 @@ export const badHistories: Readonly<Record<string, string>> = {
     p 0-1 create a -> done 1
     p 2-3 write b @1 -> done 2
     q 4-5 write c @1 -> conflict 1`,
-  'split brain: two sides go their own ways': `
+  'split brain: two sides diverge': `
     p@node-1 0-1 create a -> done 1
     p@node-1 2-3 write b @1 -> done 2
     q@node-3 2-4 write c @1 -> done 2
@@ -156,7 +156,7 @@ export const badHistories: Readonly<Record<string, string>> = {
     p 2-? write b @1 -> unknown
     q 3-4 write c @1 -> done 2
     q 5-6 read -> found 3 b`,
-  'an unknown write that surfaces and goes again': `
+  'an unknown write that surfaces and then disappears': `
     p 0-1 create a -> done 1
     p 2-? write b @1 -> unknown
     q 3-4 read -> found 2 b
@@ -167,7 +167,7 @@ export const badHistories: Readonly<Record<string, string>> = {
     q 2-? write c @1 -> unknown
     r 3-4 read -> found 2 b
     r 5-6 read -> found 2 c`,
-  'duplicated write: a retry was executed once more': `
+  'duplicated write: a retry was applied twice': `
     p 0-1 create a -> done 1
     p 2-5 write b @* -> done 2
     q 6-7 read -> found 3 b`,
@@ -179,7 +179,7 @@ export const badHistories: Readonly<Record<string, string>> = {
   'a failed write took effect': `
     p 0-1 create a -> done 1
     q 4-5 read -> found 2 b`,
-  'a refused write took effect': `
+  'a rejected write took effect': `
     p 0-1 create a -> done 1
     p 2-3 write b @1 -> done 2
     q 4-5 write c @1 -> conflict 2
@@ -188,32 +188,32 @@ export const badHistories: Readonly<Record<string, string>> = {
     p 0-1 create a -> done 1
     p 2-3 delete @1 -> done
     p 4-5 create b -> done 1`,
-  'a deleted config comes back': `
+  'a deleted config reappears': `
     p 0-1 create a -> done 1
     p 2-3 delete @1 -> done
     q 4-5 read -> found 1 a`,
-  'a conflict where there was none': `
+  'a spurious conflict': `
     p 0-1 create a -> done 1
     p 2-3 write b @1 -> conflict 1`,
-  'taken, although nothing was made': `
+  'key taken although it was never created': `
     p 0-1 create a -> taken
     p 2-3 create b -> done 1`,
-  'not found right after it was made': `
+  'not found right after it was created': `
     p@node-1 0-1 create a -> done 1
     p@node-2 2-3 read -> missing`,
-  'a content that nobody wrote': `
+  'content that was never written': `
     p 0-1 create a -> done 1
     p 2-3 read -> found 1 z`,
   'right content under the wrong version': `
     p 0-1 create a -> done 1
     p 2-3 write b @1 -> done 2
     p 4-5 read -> found 1 b`,
-  'a rollback that brought another content': `
+  'a rollback that restored the wrong content': `
     p 0-1 create a -> done 1
     p 1-2 write b @1 -> done 2
     p 2-3 write a @2 -> done 3
     q 3-4 read -> found 3 b`,
-  'two that overlap cannot both be first': `
+  'a stale read during an overlapping write': `
     p 0-9 write b @1 -> done 2
     q 0-1 create a -> done 1
     r 2-3 read -> found 2 b

@@ -10,7 +10,7 @@ import { versionedConfig } from './versioned-config';
 const seeds = fc.integer({ min: 0, max: 2 ** 31 });
 
 describe('the linearizability checker, on random histories', () => {
-  it('accepts what a real object did, with any overlaps and unknown outcomes', () => {
+  it('accepts histories of a real sequential object, with any overlaps and unknown outcomes', () => {
     const property = fc.property(seeds, fc.integer({ min: 1, max: 12 }), (seed, clients) => {
       const { operations } = generatedHistory(new Chance(seed), 150, clients);
       expect(checkHistory(operations).failures).toEqual([]);
@@ -28,7 +28,7 @@ describe('the linearizability checker, on random histories', () => {
       expect(checkConfig(operations).type).toBe('not-linearizable');
       const { operations: prefix, last } = shortestFailingPrefix(operations);
       expect(prefix).toContain(last);
-      // Without this answer, there must be an explanation.
+      // Without this response, the prefix must be linearizable.
       const unanswered = { ...last, outcome: { type: 'unknown' } as const, returned: Infinity };
       const before = prefix.map((operation) => (operation === last ? unanswered : operation));
       expect(checkConfig(before).type).toBe('linearizable');
@@ -37,7 +37,7 @@ describe('the linearizability checker, on random histories', () => {
     expect(mutated).toBeGreaterThan(20);
   });
 
-  it('agrees with a search through every order, on histories of all kinds', () => {
+  it('agrees with a brute-force search on small histories', () => {
     const found = { linearizable: 0, 'not-linearizable': 0, undecided: 0 };
     const property = fc.property(smallHistories, (operations) => {
       const { type } = checkConfig(operations);
@@ -50,7 +50,7 @@ describe('the linearizability checker, on random histories', () => {
   });
 });
 
-/** A specification that does not know which operation made which version. That knowledge only narrows the search. */
+/** A specification that does not know which operation created which version. That knowledge only prunes the search. */
 const ownerless = versionedConfig([]);
 
 const value = fc.constantFrom('a', 'b');

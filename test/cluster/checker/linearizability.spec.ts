@@ -13,15 +13,15 @@ describe('the linearizability checker', () => {
     expect(failures[0]).toContain('is not linearizable');
   });
 
-  it('answers an order of execution that explains every answer', () => {
-    const verdict = checkConfig(history(goodHistories['answers of six clients that all overlap'] ?? ''));
+  it('returns a linearization that explains every response', () => {
+    const verdict = checkConfig(history(goodHistories['six overlapping operations'] ?? ''));
     expect(verdict).toMatchObject({
       type: 'linearizable',
       order: ['u', 'p', 'q', 't', 'r', 's'].map((client) => ({ client })),
     });
   });
 
-  it('tells the shortest failing prefix as a story', () => {
+  it('explains the shortest failing prefix', () => {
     const text = `
       p@node-1 0-1 create a -> done 1
       q@node-2 2-3 read -> found 1 a
@@ -47,7 +47,7 @@ describe('the linearizability checker', () => {
         '  0.004s-...        p@node-1: write b over version 1 -> outcome unknown',
         '  0.005s-0.006s     q@node-2: read -> version 2, b',
         '> 0.007s-0.008s     r@node-3: read -> version 1, a',
-        'The last answer (>) fits no order. The best explanation ends with',
+        'The last response (>) fits no order. The longest valid order ends with',
         '    0.000s-0.001s     p@node-1: create a -> done as version 1',
         '    0.002s-0.003s     q@node-2: read -> version 1, a',
         '    0.004s-...        p@node-1: write b over version 1 -> outcome unknown',
@@ -58,18 +58,18 @@ describe('the linearizability checker', () => {
     ]);
   });
 
-  it('leaves out all but the newest operations of a long story', () => {
+  it('shows only the latest operations of a long history', () => {
     const reads = Array.from({ length: 100 }, (_, n) => `q ${10 + 2 * n}-${11 + 2 * n} read -> found 1 a`);
     const [story] = checkHistory(
       history(['p 0-1 create a -> done 1', ...reads, 'q 500-501 read -> missing'].join('\n')),
     ).failures;
     expect(story).toContain('has 102 operations');
-    expect(story).toContain('(62 earlier ones are left out)');
+    expect(story).toContain('(62 earlier operations omitted)');
     expect(story?.split('\n').length).toBeLessThan(60);
   });
 
-  it('gives up as undecided at its limit, and counts that as failed', () => {
-    // Twenty changes without an outcome, and an answer that only a very particular subset of them could explain.
+  it('reports undecided at its limit, and counts that as a failure', () => {
+    // Twenty writes with unknown outcomes, and a response that only one specific subset of them could explain.
     const changes = Array.from({ length: 20 }, (_, n) => `c${n} 2-? write ${n} @* -> unknown`);
     const text = ['p 0-1 create a -> done 1', ...changes, 'q 3-4 read -> found 30 z'].join('\n');
     expect(checkConfig(history(text), 2_000).type).toBe('undecided');

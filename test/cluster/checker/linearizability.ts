@@ -1,16 +1,16 @@
 import type { Specification } from './versioned-config';
 
-/** The part of an operation that the search uses. The calls and returns decide the order of a history. */
+/** The part of an operation that the search needs. Call and return times define the history's real-time order. */
 export interface Interval {
   readonly called: number;
-  /** `Infinity`: the outcome is unknown, so it may take effect at any time after the call, or never. */
+  /** `Infinity` if the outcome is unknown: the operation may take effect at any time after the call, or never. */
   readonly returned: number;
 }
 
 export type Verdict<State, Op> =
-  /** An order of execution that explains every answer. */
+  /** An execution order that explains every response. */
   | { readonly type: 'linearizable'; readonly order: readonly Op[]; readonly configurations: number }
-  /** No order does. `order` explains as many answers as possible, and leads to `state`. */
+  /** No such order exists. `order` explains as many responses as possible, and leads to `state`. */
   | {
       readonly type: 'not-linearizable';
       readonly order: readonly Op[];
@@ -20,14 +20,14 @@ export type Verdict<State, Op> =
   /** The search reached its limit. That proves nothing, so it counts as a failure. */
   | { readonly type: 'undecided'; readonly configurations: number };
 
-/** How many configurations a search may visit and remember. Each takes some 200 bytes. */
+/** The maximum number of configurations that a search may visit. Each takes about 200 bytes. */
 export const defaultLimit = 500_000;
 
 /**
- * Whether some order of execution explains the history of one object (Wing and Gong 1993). A configuration is the set
- * of executed operations with the state, and is visited only once (Lowe, "Testing for linearizability", 2017). Two more
- * rules shorten the search. An answered operation that changes nothing is executed as soon as its answer fits, because
- * any explanation stays valid if it is moved there. And operations without an outcome need not be executed.
+ * Searches for an execution order that explains the history of one object (Wing and Gong 1993). A configuration is the
+ * set of executed operations plus the state, and is visited only once (Lowe, "Testing for linearizability", 2017). Two
+ * more rules prune the search. A completed operation that changes nothing is executed as soon as its response matches,
+ * because moving it there keeps any linearization valid. Operations with unknown outcomes need not be executed.
  */
 export function searchLinearization<State, Op extends Interval>(
   specification: Specification<State, Op>,
@@ -51,15 +51,15 @@ interface Frame<State> {
 
 class Search<State, Op extends Interval> {
   readonly #operations: readonly Op[];
-  /** The positions of the answered and of the unanswered operations, in the order of their calls. */
+  /** The positions of the completed and the pending operations, in call order. */
   readonly #answered: readonly number[];
   readonly #unanswered: readonly number[];
   readonly #isExecuted: Uint8Array;
   readonly #visited = new Set<string>();
-  /** The positions of the executed operations, in the order of execution. */
+  /** The positions of the executed operations, in execution order. */
   readonly #order: number[] = [];
   #answeredLeft: number;
-  /** All operations before this position in `#answered` are executed. */
+  /** All operations before this position in `#completed` have been executed. */
   #firstOpen = 0;
   #longest: { readonly order: readonly number[]; readonly state: State; readonly left: number };
 
@@ -106,7 +106,7 @@ class Search<State, Op extends Interval> {
     return this.#operations[at] as Op;
   }
 
-  /** Returns to the newest configuration with a choice left, and makes that choice. */
+  /** Backtracks to the most recent configuration with an untried choice, and returns that choice. */
   #nextChoice(frames: Frame<State>[]): Choice<State> | undefined {
     for (let frame = frames.at(-1); frame !== undefined; frame = frames.at(-1)) {
       this.#rememberLongest(frame.state);
@@ -124,8 +124,8 @@ class Search<State, Op extends Interval> {
   }
 
   /**
-   * Executes operations that change nothing, then returns the possible next ones: none if this configuration was
-   * visited before.
+   * Executes the operations that change nothing, then returns the possible next ones. Returns none if this
+   * configuration was already visited.
    */
   #explore(state: State): readonly Choice<State>[] {
     let choices = this.#enabled(state);
@@ -139,10 +139,7 @@ class Search<State, Op extends Interval> {
     return choices;
   }
 
-  /**
-   * The operations that may be executed now: those called before the return of every answered one that is still to be
-   * executed.
-   */
+  /** Returns the operations that can execute now: those called before any remaining completed operation returned. */
   #enabled(state: State): readonly Choice<State>[] {
     const found: Choice<State>[] = [];
     const add = (at: number): void => {
@@ -182,7 +179,7 @@ class Search<State, Op extends Interval> {
     while (this.#firstOpen > 0 && (this.#answered[this.#firstOpen - 1] as number) >= at) this.#firstOpen--;
   }
 
-  /** The whole configuration and not a hash of it, because a collision would hide an explanation. */
+  /** Uses the full configuration rather than a hash, because a collision could hide a linearization. */
   #keyOf(state: State): string {
     const ahead: number[] = [];
     for (let n = this.#firstOpen, left = this.#answered.length - this.#answeredLeft - n; left > 0; n++) {

@@ -2,28 +2,28 @@ import { groupBy } from './group-by';
 import { lineOf } from './story';
 import type { Operation } from './operation';
 
-/** A read of one node's own state. */
+/** A read from one node's local state. */
 export interface LocalRead extends Operation {
   readonly action: { readonly type: 'read' };
-  /** The greatest accepted age; null for any. */
+  /** The maximum accepted staleness, or null for any. */
   readonly maxStalenessMs: number | null;
-  /** The log index that the node had to reach before it answered; null for any. */
+  /** The log index that the node had to reach before responding, or null for any. */
   readonly minIndex: number | null;
-  /** Whether `minIndex` is that of the client's last change of this config, made through another node. */
+  /** Whether `minIndex` is the index of the client's last write to this config, made through another node. */
   readonly isOfOwnWrite: boolean;
-  /** The log index that the answer reflects (X-Config-Index). */
+  /** The log index that the response reflects (X-Config-Index). */
   readonly index: number;
 }
 
-/** An acknowledged change with the log index in its answer. */
+/** An acknowledged change, with the log index from its response. */
 export interface IndexedChange {
   readonly operation: Operation;
   readonly index: number;
 }
 
 /**
- * Checks the promises of local reads: one node never goes back in time, no answer is older than allowed, and none comes
- * before the requested index.
+ * Checks the guarantees of local reads: a node never goes back in time, no response is staler than allowed, and none
+ * precedes the requested index.
  */
 export function checkLocalReads(
   reads: readonly LocalRead[],
@@ -39,7 +39,7 @@ export function checkLocalReads(
   ];
 }
 
-/** Finds reads that began after another one on the same node had ended, but saw an older state. */
+/** Finds reads that started after another read on the same node had ended, but saw older state. */
 function backwards(reads: readonly LocalRead[]): readonly string[] {
   const failures: string[] = [];
   for (const ofNode of groupBy(reads, ({ node }) => node).values()) {
@@ -58,7 +58,7 @@ function backwards(reads: readonly LocalRead[]): readonly string[] {
   return failures;
 }
 
-/** Finds reads that missed a change which was acknowledged more than `maxStalenessMs` before they began. */
+/** Finds reads that missed a change acknowledged more than `maxStalenessMs` before they started. */
 function tooOld(reads: readonly LocalRead[], changes: readonly IndexedChange[]): readonly string[] {
   const byReturn = [...changes].sort((a, b) => a.operation.returnedMs - b.operation.returnedMs);
   const bounded = reads
@@ -83,7 +83,7 @@ const beforeMinIndex = ({ index, minIndex }: LocalRead): boolean => minIndex !==
 
 const minIndexText = (read: LocalRead): string => `index ${read.index} instead of ${read.minIndex}: ${lineOf(read)}`;
 
-/** Finds answers that contradict their own index: they must contain every acknowledged change up to it. */
+/** Finds responses that contradict their own index. They must reflect every acknowledged change up to it. */
 function contradictions(reads: readonly LocalRead[], changes: readonly IndexedChange[]): readonly string[] {
   const changesOf = groupBy(changes, ({ operation }) => operation.key);
   const failures: string[] = [];
@@ -102,7 +102,10 @@ function contradictions(reads: readonly LocalRead[], changes: readonly IndexedCh
   return failures;
 }
 
-/** A config may be missing if it was created after the index of the answer, or if a deletion may have followed. */
+/**
+ * Finds configs that are wrongly missing. A config may be missing only if it was created after the response's index, or
+ * may have been deleted since.
+ */
 function vanished(
   reads: readonly LocalRead[],
   changes: readonly IndexedChange[],

@@ -3,7 +3,7 @@ import type { Operation } from './operation';
 import { isUnknown } from './operation';
 import type { GeneratedHistory } from './sequential-config';
 
-/** Changes a good history so that it is certainly wrong. Returns undefined if that is not possible. */
+/** Mutates a valid history so that it is certainly invalid. Returns undefined if the mutation does not apply. */
 export type Mutation = (history: GeneratedHistory, chance: Chance) => readonly Operation[] | undefined;
 
 type Done = Operation & { readonly outcome: { readonly type: 'done'; readonly version: number } };
@@ -18,7 +18,7 @@ const replaced = (operations: readonly Operation[], old: Operation, by: Operatio
   operations.map((operation) => (operation === old ? by : operation));
 
 export const mutations: Readonly<Record<string, Mutation>> = {
-  'a read of what was overwritten before it began': ({ operations, object }, chance) => {
+  'a read of a version that was overwritten before the read started': ({ operations, object }, chance) => {
     const places = operations.filter(isFound).flatMap((read) => {
       const newest = Math.max(
         0,
@@ -34,12 +34,12 @@ export const mutations: Readonly<Record<string, Mutation>> = {
     const place = chance.pick(places);
     return place && replaced(operations, place.read, { ...place.read, outcome: place.outcome });
   },
-  'a read of a version that was never made': ({ operations, object }, chance) => {
+  'a read of a version that was never written': ({ operations, object }, chance) => {
     const read = chance.pick(operations.filter(isFound));
     const version = object.version + operations.length;
     return read && replaced(operations, read, { ...read, outcome: { ...read.outcome, version } });
   },
-  'a read of a content that nobody wrote': ({ operations }, chance) => {
+  'a read of content that was never written': ({ operations }, chance) => {
     const read = chance.pick(operations.filter(isFound));
     return read && replaced(operations, read, { ...read, outcome: { ...read.outcome, value: 'nonsense' } });
   },
@@ -48,16 +48,16 @@ export const mutations: Readonly<Record<string, Mutation>> = {
     const called = (madeAt.get(read?.outcome.version ?? 0)?.called ?? 0) - 2e-6;
     return read && replaced(operations, read, { ...read, called: called - 1, returned: called });
   },
-  'two writes that were told the same version': ({ operations }, chance) => {
+  'two writes that returned the same version': ({ operations }, chance) => {
     const [one, other] = chance.shuffled(operations.filter(isDone));
     return one && other && replaced(operations, one, { ...one, outcome: other.outcome });
   },
-  'a write told to have failed, and read': ({ operations, madeAt }, chance) => {
+  'a read of a write that was reported as failed': ({ operations, madeAt }, chance) => {
     const writes = operations.filter(isFound).flatMap(({ outcome }) => madeAt.get(outcome.version) ?? []);
     const write = chance.pick(writes);
     return write && operations.filter((operation) => operation !== write);
   },
-  'a write that took its version from another, acknowledged one': ({ operations, madeAt }, chance) => {
+  'a write that reuses the version of an acknowledged write': ({ operations, madeAt }, chance) => {
     const write = chance.pick(
       operations.filter((operation) => !isUnknown(operation) && isDone(operation)).filter(isDone),
     );

@@ -1,7 +1,7 @@
 import type { Chance } from '../../sim/chance';
 import type { Action, Operation, Outcome } from './operation';
 
-/** One config that executes one operation at a time. A linearizable service must behave like this. */
+/** The sequential model of one config. A linearizable service must behave like this. */
 export class SequentialConfig {
   version = 0;
   value: string | null = null;
@@ -29,7 +29,7 @@ export class SequentialConfig {
 export interface GeneratedHistory {
   readonly operations: readonly Operation[];
   readonly object: SequentialConfig;
-  /** The operation that made each version. */
+  /** The operation that created each version. */
   readonly madeAt: ReadonlyMap<number, Operation>;
 }
 
@@ -42,8 +42,8 @@ interface Plan {
 }
 
 /**
- * The history of a real object. Each operation is executed at one moment between its call and its return. Some get no
- * answer: they are executed in time, long after, or never.
+ * Generates a valid history. Each operation takes effect at one instant between its call and its return. Some get no
+ * response, and take effect on time, much later, or never.
  */
 export function generatedHistory(chance: Chance, length: number, clients: number): GeneratedHistory {
   const object = new SequentialConfig();

@@ -5,7 +5,7 @@ import type { Operation } from './operation';
 const mostLines = 40;
 const mostOfOrder = 8;
 
-/** Explains to a person why a history is not linearizable: what happened when, and which answer has no explanation. */
+/** Explains why a history is not linearizable: what happened when, and which response cannot be explained. */
 export function tellStory({ operations, last, verdict }: FailingPrefix): string {
   const told = operations.filter((operation) => operation.action.type !== 'read' || !isUnknown(operation));
   const shown = told.sort((a, b) => a.called - b.called).slice(-mostLines);
@@ -15,11 +15,11 @@ export function tellStory({ operations, last, verdict }: FailingPrefix): string 
   const { version, value } = verdict.state;
   return [
     `config "${last.key}" is not linearizable; the shortest failing prefix has ${told.length} operations:`,
-    ...(omitted > 0 ? [`  (${omitted} earlier ones are left out)`] : []),
+    ...(omitted > 0 ? [`  (${omitted} earlier operations omitted)`] : []),
     ...shown.map((operation) => `${operation === last ? '> ' : '  '}${lineOf(operation)}`),
-    `The last answer (>) fits no order. The best explanation ends with`,
+    'The last response (>) fits no order. The longest valid order ends with',
     ...verdict.order.slice(-mostOfOrder).map((operation) => `    ${lineOf(operation)}`),
-    `  which leaves version ${version}, ${value === null ? 'deleted or never made' : `content ${value}`}; it cannot place`,
+    `  which leaves version ${version}, ${value === null ? 'deleted or never created' : `content ${value}`}; it cannot place`,
     ...unexplained.slice(0, mostOfOrder).map((operation) => `    ${lineOf(operation)}`),
   ].join('\n');
 }

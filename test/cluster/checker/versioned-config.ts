@@ -1,28 +1,27 @@
 import type { Operation } from './operation';
 
-/** A config as the service defines it. A deletion also takes a version, and no version is used twice. */
+/** The state of a config. A deletion also consumes a version, and versions are never reused. */
 export interface ConfigState {
   readonly version: number;
-  /** Null if the config does not exist: it was never created, or is deleted. */
+  /** Null if the config was never created or has been deleted. */
   readonly value: string | null;
 }
 
-/** The behaviour of an object that executes one operation at a time. */
+/** The sequential specification of an object. */
 export interface Specification<State, Op> {
   readonly initial: State;
   /**
-   * Returns the state after `operation`, and the very same object if nothing changes. Returns undefined if the
-   * operation cannot have its answer in this state. Operations with an unknown outcome that would change nothing also
-   * give undefined.
+   * Returns the state after `operation`, or the same object if nothing changes. Returns undefined if the operation's
+   * response is impossible in this state, or if its outcome is unknown and it would change nothing.
    */
   step(state: State, operation: Op): State | undefined;
-  /** The keys of two states are equal if the states are. */
+  /** Equal states have equal keys. */
   keyOf(state: State): string;
-  /** Whether the operation can change neither this state nor any later one. */
+  /** Whether the operation can no longer change this state or any later one. */
   isSpent(state: State, operation: Op): boolean;
 }
 
-/** The specification of one config in this history. */
+/** Returns the specification of one config for this history. */
 export function versionedConfig(history: readonly Operation[]): Specification<ConfigState, Operation> {
   const owned = ownedVersions(history);
   return {
@@ -36,7 +35,9 @@ export function versionedConfig(history: readonly Operation[]): Specification<Co
   };
 }
 
-/** Versions that an acknowledged change has made, so no other change can have. This keeps the search small. */
+/**
+ * Returns the versions created by acknowledged changes. No other change can have created them, which prunes the search.
+ */
 function ownedVersions(history: readonly Operation[]): ReadonlySet<number> {
   const owned = new Set<number>();
   for (const { action, outcome } of history) {
@@ -71,7 +72,7 @@ function step(state: ConfigState, { action, outcome }: Operation, owned: Readonl
     case 'outdated':
       return expected !== state.version && outcome.currentVersion === state.version ? state : undefined;
     case 'found':
-      return undefined; // no change answers so
+      return undefined; // A write never has this outcome.
   }
 }
 

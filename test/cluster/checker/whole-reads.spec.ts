@@ -16,27 +16,27 @@ const read = (versions: Readonly<Record<string, number>>, over: Partial<WholeRea
   ...over,
 });
 const deletion: PossibleDeletion = { key: 'b', expectedVersion: 5, called: 11, returned: Infinity };
-const half = [expect.stringContaining('half of a changeset')];
+const half = [expect.stringContaining('part of a changeset')];
 
-describe('reads of a whole project', () => {
+describe('snapshot reads of a project', () => {
   const updates = aChangeset('update', 'update');
   const faultsOf = (...reads: WholeRead[]) => checkWholeReads(reads, [updates], []);
 
-  it('may see all of a changeset, nothing of it, or what came later', () => {
+  it('may see all of a changeset, none of it, or later changes', () => {
     expect(faultsOf(read({ a: 2, b: 5 }), read({ a: 1, b: 4 }), read({ a: 9, b: 5 }), read({}))).toEqual([]);
   });
 
-  it('never see half of one, locally neither', () => {
+  it('never see part of a changeset, even if they are local', () => {
     expect(faultsOf(read({ a: 2, b: 4 }))).toEqual(half);
     expect(faultsOf(read({ a: 1, b: 6 }, { isLocal: true }))).toEqual(half);
   });
 
-  it('see it once it is acknowledged, unless they are local', () => {
+  it('see an acknowledged changeset, unless they are local', () => {
     expect(faultsOf(read({ a: 1, b: 4 }, { called: 11 }))).toEqual([expect.stringContaining('acknowledged before')]);
     expect(faultsOf(read({ a: 1, b: 4 }, { called: 11, isLocal: true }))).toEqual([]);
   });
 
-  it('see both of two new configs or none, unless one may have been deleted since', () => {
+  it('see both created configs or neither, unless one may have been deleted since', () => {
     const after = (deletions: readonly PossibleDeletion[]) =>
       checkWholeReads([read({ a: 2 }), read({})], [aChangeset('create', 'create')], deletions);
     expect(after([])).toEqual(half);
@@ -47,7 +47,7 @@ describe('reads of a whole project', () => {
     expect(after([{ ...deletion, called: 13 }])).toEqual(half);
   });
 
-  it('see both of two deletions or none', () => {
+  it('see both deletions or neither', () => {
     const faults = (...reads: WholeRead[]) => checkWholeReads(reads, [aChangeset('delete', 'delete')], []);
     expect(faults(read({ a: 1 }))).toEqual(half);
     expect(faults(read({}), read({ a: 1, b: 4 }), read({ a: 3 }))).toEqual([]);

@@ -3,13 +3,11 @@ import { groupBy } from './group-by';
 export interface ChangedItem {
   readonly key: string;
   readonly operation: 'create' | 'update' | 'delete';
-  /** A deletion also takes a version. */
+  /** A deletion also consumes a version. */
   readonly version: number;
 }
 
-/**
- * Changes of several configs that were acknowledged as one. The client had seen each config as the change expected it.
- */
+/** An acknowledged changeset. The client had seen each config in the version that its change expected. */
 export interface AcknowledgedChangeset {
   readonly client: string;
   readonly items: readonly ChangedItem[];
@@ -18,28 +16,28 @@ export interface AcknowledgedChangeset {
   readonly returned: number;
 }
 
-/** All configs of the project in one answer. */
+/** A read of all configs of the project in one response. */
 export interface WholeRead {
   readonly client: string;
   readonly node: string;
   readonly isLocal: boolean;
   readonly called: number;
   readonly returned: number;
-  /** Configs that are deleted, or were never created, are missing. */
+  /** Configs that were deleted or never created are absent. */
   readonly versions: ReadonlyMap<string, number>;
 }
 
-/** A requested deletion, alone or in a changeset, unless it is known to have failed. */
+/** A deletion, alone or in a changeset, that is not known to have failed. */
 export interface PossibleDeletion {
   readonly key: string;
   readonly expectedVersion: number | null;
   readonly called: number;
-  /** `Infinity` while its end is unknown. */
+  /** `Infinity` if the outcome is unknown. */
   readonly returned: number;
 }
 
 /**
- * Checks that each read of a whole project sees all of a changeset or nothing, and all of it after it was acknowledged.
+ * Checks that each snapshot read sees all of a changeset or none of it, and all of it once it has been acknowledged.
  */
 export function checkWholeReads(
   reads: readonly WholeRead[],
@@ -64,11 +62,11 @@ function faultOf(
   const told = items.map(
     ({ key, operation, version }) => `${operation} ${key} ${version} (read ${read.versions.get(key) ?? 'none'})`,
   );
-  const what = isHalf ? 'half of a changeset' : 'nothing of a changeset that was acknowledged before';
-  return `${what}: ${client} made ${told.join(', ')}; then ${read.client}@${read.node}${read.isLocal ? ' locally' : ''}`;
+  const what = isHalf ? 'part of a changeset' : 'missed a changeset that was acknowledged before the read';
+  return `${what}: ${client} applied ${told.join(', ')}; then ${read.client}@${read.node}${read.isLocal ? ' locally' : ''}`;
 }
 
-/** Returns undefined if the answer does not tell: a missing config may not exist yet, or no longer. */
+/** Returns undefined if the response is inconclusive: a missing config may not exist yet, or may have been deleted. */
 function isItemSeen(
   read: WholeRead,
   changeset: AcknowledgedChangeset,

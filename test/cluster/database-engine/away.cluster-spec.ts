@@ -3,11 +3,11 @@ import { send } from '../clients/request';
 import { aPlace } from '../clients/workload';
 import { withReplicas } from './with-replicas';
 
-/** The limit for a request. It is long, so that the server gives up and not the client. */
+/** A long request timeout, so that the server gives up before the client does. */
 const timeoutMs = 60_000;
 
-describe('replicas whose PostgreSQL is away', () => {
-  it('answer local reads with what they have, refuse those that it has to confirm, and go on with its successor', () =>
+describe('replicas whose PostgreSQL is unavailable', () => {
+  it('serve local reads, reject linearizable reads, and recover after a failover', () =>
     withReplicas(
       async (cluster, pair) => {
         const { projectId, apiKey, schemaId } = await aPlace(cluster.admin, 'away', ['kept']);

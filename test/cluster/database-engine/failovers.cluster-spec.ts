@@ -8,19 +8,19 @@ import { aPlace } from '../clients/workload';
 import { withReplicas } from './with-replicas';
 
 const failovers = Number(process.env.CLUSTER_KILLS ?? 20);
-/** The most time after PostgreSQL accepted a write again. */
+/** The maximum recovery time, measured from when PostgreSQL accepts writes again. */
 const worstMs = 1_000;
 const loaded = Array.from({ length: 8 }, (_, n) => `loaded-${n}`);
 
 interface Failover {
   readonly old: OldPrimary;
-  /** The time from the loss of the primary until the new one accepted a write. */
+  /** From the loss of the primary until the new primary accepted a write. */
   readonly postgresMs: number;
-  /** The time from then until the log had a new entry. All processes share the clock of the machine. */
+  /** From then until the log had a new entry. All processes share the machine's clock. */
   readonly entryMs: number;
-  /** The time from then until a write was acknowledged. */
+  /** From then until a write was acknowledged. */
   readonly oursMs: number;
-  /** The same without the time in which other processes used the machine. */
+  /** The same, excluding time lost to other processes on the machine. */
   readonly ownMs: number;
 }
 
@@ -39,8 +39,8 @@ async function failOver(pair: PostgresPair, old: OldPrimary, writer: RetryingWri
   return { old, postgresMs, entryMs: Number(first?.['ms']), oursMs, ownMs };
 }
 
-describe('a primary that is lost under load', () => {
-  it(`takes no acknowledged write with it in ${failovers} failovers, and writes go on within ${worstMs} ms of its successor`, () =>
+describe('losing the primary under load', () => {
+  it(`loses no acknowledged write in ${failovers} failovers, and writes resume within ${worstMs} ms of the new primary`, () =>
     withReplicas(async (cluster, pair) => {
       const place = await aPlace(cluster.admin, 'failovers', loaded);
       const urls = (): readonly string[] => cluster.nodes.map(({ url }) => url);
@@ -51,7 +51,7 @@ describe('a primary that is lost under load', () => {
       ];
       const all = [...writers, writer];
       const found: Failover[] = [];
-      // In every second failover the connections do not end, as if the machine was lost.
+      // In every other failover the connections hang instead of closing, as if the machine were lost.
       while (found.length < failovers)
         found.push(await failOver(pair, found.length % 2 === 0 ? 'dies' : 'hangs', writer));
       expect(await verifiedWriters(all)).toEqual([]);
@@ -63,10 +63,10 @@ describe('a primary that is lost under load', () => {
           ({ postgresMs, entryMs, oursMs, ownMs }) => `${postgresMs} + ${entryMs} / ${oursMs} (${ownMs})`,
         );
         console.log(
-          `the primary ${old}: PostgreSQL + first entry / first answer (without waiting for other work), in ms: ${told.join(', ')}`,
+          `the primary ${old}: PostgreSQL + first entry / first response (excluding CPU stalls), in ms: ${told.join(', ')}`,
         );
       }
-      console.log(`${failovers} failovers, ${acknowledged} writes acknowledged, 0 lost, 0 twice`);
+      console.log(`${failovers} failovers, ${acknowledged} writes acknowledged, 0 lost, 0 duplicated`);
       expect(acknowledged).toBeGreaterThan(failovers * loaded.length);
       expect(Math.max(...found.map(({ ownMs }) => ownMs))).toBeLessThanOrEqual(worstMs);
     }));

@@ -9,7 +9,7 @@ import { backupOf, restoreOn } from '../clients/backups';
 import type { ClusterNode } from '../processes/cluster-node';
 import { withReplicas } from './with-replicas';
 
-describe.each(releaseNames)('what release %s stored in a data directory', (name) => {
+describe.each(releaseNames)('the data directory of release %s', (name) => {
   const release = new Release(name);
   const { variables } = release;
   const directory = temporaryDirectory();
@@ -17,7 +17,7 @@ describe.each(releaseNames)('what release %s stored in a data directory', (name)
   afterEach(() => node?.kill());
   afterAll(() => directory.remove());
 
-  it('moves whole to replicas that share a database, with a backup as docs/operate/topologies.md says, and back', async () => {
+  it('migrates to the database engine and back with a backup, as described in docs/operate/topologies.md', async () => {
     const dataDir = join(directory.path, 'data');
     const file = join(directory.path, 'backup.gz');
     release.unpackTo(dataDir);
@@ -25,7 +25,7 @@ describe.each(releaseNames)('what release %s stored in a data directory', (name)
     await node.start();
     const backup = new OperatorCommand('backup-command', ['--url', node.url, '--out', file], variables);
     const { code, output } = await backup.ended;
-    expect({ code, output }).toEqual({ code: 0, output: expect.stringContaining('is whole') as string });
+    expect({ code, output }).toEqual({ code: 0, output: expect.stringContaining('Saved and verified') as string });
     await node.stop();
     const [, stateHash] = /state hash +(\w+)/.exec(output) ?? [];
 

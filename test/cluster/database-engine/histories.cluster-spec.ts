@@ -5,11 +5,11 @@ import { binariesFor, withPair } from './with-replicas';
 const lengthMs = Number(process.env.CLUSTER_SECONDS ?? 60) * 1_000;
 const runs = Number(process.env.CLUSTER_RUNS ?? 1);
 
-describe('the history of clients of three replicas that share a primary with a synchronous standby', () => {
+describe('the client history of three replicas that share a primary with a synchronous standby', () => {
   const seeds = Array.from({ length: runs }, (_, n) => firstSeed + n);
 
   it.each(seeds)(
-    'is linearizable under faults of both, and a replica that starts again has the same state (seed %i)',
+    'is linearizable under replica and database faults, and a restarted replica has the same state (seed %i)',
     (seed) =>
       withPair((pair) => runHistory({ size: 3, pair, seed, lengthMs, faults: faultsOfReplicas }), {
         binaries: binariesFor(seed),

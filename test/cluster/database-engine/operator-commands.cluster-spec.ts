@@ -4,8 +4,8 @@ import { send } from '../clients/request';
 import type { ClusterNode } from '../processes/cluster-node';
 import { withReplicas } from './with-replicas';
 
-describe('a command on the machine of one of two replicas', () => {
-  it('gives a forgotten password anew, or says what to do instead where there is nothing on this machine', () =>
+describe('operator commands on one of two replicas', () => {
+  it('reset a password, and point to the API for commands that need local data', () =>
     withReplicas(
       async ({ nodes }) => {
         const [node] = nodes as [ClusterNode];
@@ -13,7 +13,9 @@ describe('a command on the machine of one of two replicas', () => {
         for (const [name, given] of [['restore', [__filename]] as const, ['recover', []] as const])
           expect(await new OperatorCommand(name, given, environment).ended).toEqual({
             code: 2,
-            output: expect.stringContaining('One that runs restores a backup: POST /v1/cluster/restore') as string,
+            output: expect.stringContaining(
+              'To restore a backup, send it to a running replica: POST /v1/cluster/restore',
+            ) as string,
           });
 
         const password = 'a better horse, a better battery';

@@ -6,7 +6,7 @@ import type { PairOptions } from '../../support/postgres-pair';
 import type { ClusterOfProcesses, ClusterOptions } from '../processes/cluster-of-processes';
 import { withCluster } from '../processes/cluster-of-processes';
 
-/** Runs `work` with a pair of PostgreSQL servers. */
+/** Runs `work` with a PostgreSQL primary and standby. */
 export async function withPair(work: (pair: PostgresPair) => Promise<void>, options: PairOptions = {}): Promise<void> {
   const pair = await PostgresPair.start(options);
   try {
@@ -16,7 +16,7 @@ export async function withPair(work: (pair: PostgresPair) => Promise<void>, opti
   }
 }
 
-/** Runs `work` with started replicas that share such a pair. */
+/** Runs `work` with running replicas that share a primary and standby. */
 export const withReplicas = (
   work: (cluster: ClusterOfProcesses, pair: PostgresPair) => Promise<void>,
   options: Partial<ClusterOptions> = {},
@@ -27,9 +27,9 @@ export const withReplicas = (
     await withCluster({ size: 3, ...options, pair }, (cluster) => work(cluster, pair));
   });
 
-/** Every second run uses the PostgreSQL of the system, if there is one, because it is older than the embedded one. */
+/** Every other run uses the system's PostgreSQL, if installed, because it is older than the embedded one. */
 export function binariesFor(seed: number): string | undefined {
   const found = olderPostgres()?.directory;
-  installedByGate(found === undefined ? 'there is no PostgreSQL of the system on this machine' : undefined);
+  installedByGate(found === undefined ? 'PostgreSQL is not installed on this machine' : undefined);
   return seed % 2 === 0 ? found : undefined;
 }

@@ -1,6 +1,6 @@
-// Loaded into a node with --require. The node knows the real addresses of its peers, from its environment or from the
-// cluster itself, and dials them; the file named by CLUSTER_LINKS says through which proxy each dial goes instead. It
-// is read at every dial, as links are added while nodes run.
+// Loaded into a node with --require. The node dials the real addresses of its peers, and this hook redirects each
+// connection through the proxy listed in the CLUSTER_LINKS file. The file is read on every dial, because links are
+// added while nodes are running.
 'use strict';
 const { readFileSync } = require('node:fs');
 const { Socket } = require('node:net');
@@ -8,9 +8,9 @@ const { Socket } = require('node:net');
 const links = process.env.CLUSTER_LINKS;
 const connect = Socket.prototype.connect;
 
-/** The options object within the arguments of connect, whichever form they have; undefined for paths and ports alone. */
+/** Extracts the options from any form of `connect` arguments. Returns undefined for a path or a bare port. */
 function optionsIn([first, second]) {
-  if (Array.isArray(first)) return first[0]; // already normalized, as net.connect does
+  if (Array.isArray(first)) return first[0]; // Already normalized by net.connect.
   if (first !== null && typeof first === 'object') return first;
   return typeof second === 'string' ? { host: second, port: first } : undefined;
 }
@@ -30,7 +30,7 @@ if (links !== undefined) {
     const diverted = divertedTo(options);
     if (diverted === undefined) return connect.apply(this, args);
     if (Array.isArray(args[0])) {
-      Object.assign(args[0][0], diverted); // the array carries a mark of Node's own
+      Object.assign(args[0][0], diverted); // Mutate in place, because Node marks this array with an internal symbol.
       return connect.apply(this, args);
     }
     const callback = args.find((arg) => typeof arg === 'function');

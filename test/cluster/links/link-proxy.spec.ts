@@ -5,7 +5,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { eventually } from '../../support/eventually';
 import { LinkProxy } from './link-proxy';
 
-/** What one side has received, as text. */
+/** One end of a connection, with the text that it has received. */
 class Side {
   text = '';
   isClosed = false;
@@ -25,13 +25,13 @@ class Side {
   }
 }
 
-/** Waits long enough for bytes to arrive on loopback, and for a turn of the event loop in which they are read. */
+/** Waits long enough for bytes to arrive over loopback and be read. */
 async function quiet(): Promise<void> {
   await wait(100);
   await new Promise((resolve) => setImmediate(resolve));
 }
 
-describe('a link through a proxy', () => {
+describe('LinkProxy', () => {
   const opened: Socket[] = [];
   let accepted: Side[];
   let server: Server;
@@ -62,7 +62,7 @@ describe('a link through a proxy', () => {
     return { near: new Side(socket), far };
   }
 
-  it('passes bytes both ways, and the end of a stream', async () => {
+  it('forwards bytes and the end of the stream in both directions', async () => {
     const { near, far } = await dial();
     near.socket.write('hello');
     await far.received('hello');
@@ -71,10 +71,10 @@ describe('a link through a proxy', () => {
     near.socket.end('!');
     await far.received('hello!');
     await Promise.all([near.closed(), far.closed()]);
-    await eventually('the proxy has forgotten it', () => link.connections === 0);
+    await eventually('the proxy has released the connection', () => link.connections === 0);
   });
 
-  it('passes megabytes unchanged to a slow reader', async () => {
+  it('forwards megabytes unchanged to a slow reader', async () => {
     const { near, far } = await dial();
     far.socket.pause();
     const text = 'abcdefghij'.repeat(1_000_000);
@@ -85,7 +85,7 @@ describe('a link through a proxy', () => {
     expect(far.text === text).toBe(true);
   });
 
-  it('swallows bytes of both directions when it is cut, of old and of new connections', async () => {
+  it('drops bytes in both directions when cut, on existing and new connections', async () => {
     const old = await dial();
     link.cut();
     const fresh = await dial();
@@ -101,7 +101,7 @@ describe('a link through a proxy', () => {
   it.each([
     ['forward', 'backward'],
     ['backward', 'forward'],
-  ] as const)('swallows only what goes %s when that way is cut', async (cut, open) => {
+  ] as const)('drops only %s traffic when that direction is cut', async (cut, open) => {
     const { near, far } = await dial();
     const ends = { forward: [near, far], backward: [far, near] } as const;
     link.cut(cut);
@@ -112,7 +112,7 @@ describe('a link through a proxy', () => {
     expect(ends[cut][1].text).toBe('');
   });
 
-  it('does not tell the other side of a closed connection while that way is cut', async () => {
+  it('does not propagate a close while that direction is cut', async () => {
     const { near, far } = await dial();
     link.cut('forward');
     near.socket.destroy();
@@ -122,7 +122,7 @@ describe('a link through a proxy', () => {
     await far.closed();
   });
 
-  it('healed, resets a connection that lost bytes and keeps one that lost none', async () => {
+  it('resets only the connections that lost bytes when it is healed', async () => {
     const [broken, whole] = [await dial(), await dial()];
     link.cut();
     broken.near.socket.write('lost');
@@ -136,7 +136,7 @@ describe('a link through a proxy', () => {
     await fresh.far.received('hello');
   });
 
-  it('delays what it passes, in order', async () => {
+  it('delays bytes and preserves their order', async () => {
     const { near, far } = await dial();
     link.delay(400, 'forward');
     const began = performance.now();
@@ -145,12 +145,12 @@ describe('a link through a proxy', () => {
     link.delay(0);
     near.socket.write('two');
     await far.received('one two');
-    expect(performance.now() - began).toBeGreaterThanOrEqual(400 - 1); // timers count whole milliseconds
+    expect(performance.now() - began).toBeGreaterThanOrEqual(400 - 1); // Timers have millisecond resolution.
     far.socket.write('at once');
     await near.received('at once');
   });
 
-  it('resets its connections and takes new ones', async () => {
+  it('resets its connections and accepts new ones', async () => {
     const old = await dial();
     link.reset();
     await Promise.all([old.near.closed(), old.far.closed()]);
@@ -159,7 +159,7 @@ describe('a link through a proxy', () => {
     await far.received('again');
   });
 
-  it('leads new connections elsewhere, and leaves the others where they are', async () => {
+  it('redirects new connections and leaves existing ones alone', async () => {
     const old = await dial();
     const elsewhere = createServer((socket) => socket.end('elsewhere')).listen(0, '127.0.0.1');
     await once(elsewhere, 'listening');
@@ -171,7 +171,7 @@ describe('a link through a proxy', () => {
     await new Promise((resolve) => elsewhere.close(resolve));
   });
 
-  it('closes a connection whose target does not listen', async () => {
+  it('closes a connection whose target is not listening', async () => {
     const nowhere = await LinkProxy.to('127.0.0.1:1');
     const [host, port] = nowhere.address.split(':');
     const near = new Side(connect(Number(port), host));

@@ -3,7 +3,7 @@ import { connect, createServer } from 'node:net';
 import type { AddressInfo, Server, Socket } from 'node:net';
 import { Stream } from './stream';
 
-/** `forward`: the bytes of the node that connects. `backward`: the bytes that it receives on the same connection. */
+/** `forward`: bytes sent by the connecting node. `backward`: bytes that it receives on the same connection. */
 export type Direction = 'forward' | 'backward';
 export const directions: readonly Direction[] = ['forward', 'backward'];
 
@@ -18,8 +18,8 @@ function targetIn(address: string): Target {
 }
 
 /**
- * The connection from node a to node b. A cut drops bytes silently, as a broken network does, in one direction or both.
- * Connections that lost bytes cannot continue, and are reset when the link is healed.
+ * A TCP proxy for connections from one node to another. A cut silently drops bytes in one or both directions, like a
+ * broken network. Connections that lost bytes cannot continue, so they are reset when the link is healed.
  */
 export class LinkProxy {
   readonly #connections = new Set<Connection>();
@@ -47,12 +47,12 @@ export class LinkProxy {
     return this.#connections.size;
   }
 
-  /** New connections lead there. Open ones keep their target. */
+  /** Redirects new connections to this target. Existing ones are unaffected. */
   leadTo(target: string): void {
     this.target = targetIn(target);
   }
 
-  /** Drops the bytes of these directions from now on, also on new connections. */
+  /** Drops all bytes in these directions from now on, including on new connections. */
   cut(...which: readonly Direction[]): void {
     for (const direction of which.length === 0 ? directions : which) {
       this.#cut.add(direction);
@@ -68,7 +68,7 @@ export class LinkProxy {
     for (const connection of [...this.#connections]) if (connection.isBroken) connection.reset();
   }
 
-  /** Delays all bytes by this time, in order. 0 ends the delay. */
+  /** Delays all bytes by this long, preserving their order. 0 removes the delay. */
   delay(ms: number, ...which: readonly Direction[]): void {
     for (const direction of which.length === 0 ? directions : which) {
       this.#delayMs[direction] = ms;
@@ -76,7 +76,7 @@ export class LinkProxy {
     }
   }
 
-  /** Ends all connections with a reset; new ones are accepted. */
+  /** Resets all connections. New ones are still accepted. */
   reset(): void {
     for (const connection of [...this.#connections]) connection.reset();
   }
@@ -118,7 +118,7 @@ class Connection {
     }
   }
 
-  /** Whether bytes were lost, so that the receiver cannot understand later ones. */
+  /** Whether bytes were lost, which corrupts the rest of the stream. */
   get isBroken(): boolean {
     return directions.some((direction) => this.streams[direction].hasLost);
   }

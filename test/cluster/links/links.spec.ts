@@ -9,8 +9,8 @@ import { freePort } from '../../support/free-port';
 import { Links } from './links';
 
 /**
- * A process that accepts connections, and connects to its peers again and again with the given form of `connect`. It
- * sends its own name, and prints the names and answers that it receives.
+ * A process that accepts connections and repeatedly dials its peers with the given form of `connect`. It sends its own
+ * name, and prints the names that it receives.
  */
 const program = `
   const net = require('node:net');
@@ -40,7 +40,7 @@ class Talker {
   }
 }
 
-describe('the links between processes', () => {
+describe('Links', () => {
   const directory = temporaryDirectory();
   const talkers = new Map<string, Talker>();
   let links: Links;
@@ -79,23 +79,26 @@ describe('the links between processes', () => {
 
   /** Waits until none of the unwanted lines appears. Lines from before a cut may arrive late. */
   const silent = (unwanted: () => readonly string[], talk?: () => Promise<unknown>): Promise<true> =>
-    eventually('nothing is said that must not be', async () => {
+    eventually('no unwanted line appears', async () => {
       for (const talker of talkers.values()) talker.said.clear();
       await talk?.();
       await wait(200);
       return unwanted().length === 0;
     });
 
-  it.each(['options', 'words', 'arguments'])('divert dials to the real addresses (%s)', async (form) => {
-    await start(['a', 'b'], form);
-    await Promise.all([of('a').says('answered by b'), of('b').says('answered by a')]);
-    links.cut('a', 'b');
-    await silent(() => [...of('a').said, ...of('b').said]);
-    links.healAll();
-    await Promise.all([of('a').says('answered by b'), of('b').says('answered by a')]);
-  });
+  it.each(['options', 'words', 'arguments'])(
+    'redirects connections to real addresses through the proxies (%s)',
+    async (form) => {
+      await start(['a', 'b'], form);
+      await Promise.all([of('a').says('answered by b'), of('b').says('answered by a')]);
+      links.cut('a', 'b');
+      await silent(() => [...of('a').said, ...of('b').said]);
+      links.healAll();
+      await Promise.all([of('a').says('answered by b'), of('b').says('answered by a')]);
+    },
+  );
 
-  it("cut one way, let nothing that one says reach the other, on its own or on the other's connections", async () => {
+  it('drops everything that one node sends to another after a one-way cut, on connections from either side', async () => {
     await start(['a', 'b', 'c'], 'options');
     await Promise.all([of('a').says('answered by b'), of('b').says('answered by a'), of('c').says('answered by a')]);
     links.cutOneWay('a', 'b');
@@ -105,7 +108,7 @@ describe('the links between processes', () => {
     );
   });
 
-  it('partition the nodes in two sides', async () => {
+  it('partitions the nodes into two sides', async () => {
     await start(['a', 'b', 'c'], 'options');
     links.partition(['a']);
     await silent(

@@ -2,15 +2,15 @@ import { renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { LinkProxy } from './link-proxy';
 
-/** The network between the nodes: a proxy for each pair and direction. */
+/** The network between the nodes: one proxy for each pair and direction. */
 export class Links {
   readonly #addresses = new Map<string, string>();
-  /** By the node that connects, then by its target. */
+  /** Keyed by the connecting node, then by its target. */
   readonly #proxies = new Map<string, Map<string, LinkProxy>>();
 
   constructor(private readonly directory: string) {}
 
-  /** Adds a node that others will connect to at this address. A former address of the node no longer works. */
+  /** Adds a node that others reach at this address. Any previous address of the node stops working. */
   async add(nodeId: string, address: string): Promise<void> {
     await this.remove(nodeId);
     this.#addresses.set(nodeId, address);
@@ -44,7 +44,7 @@ export class Links {
     };
   }
 
-  /** The link through which `from` connects to `to`. */
+  /** Returns the link through which `from` connects to `to`. */
   link(from: string, to: string): LinkProxy {
     const link = this.#proxies.get(from)?.get(to);
     if (link === undefined) throw new Error(`there is no link from ${from} to ${to}`);
@@ -62,7 +62,7 @@ export class Links {
     this.cutOneWay(other, one);
   }
 
-  /** Separates these nodes from all others. */
+  /** Isolates these nodes from all others. */
   partition(side: readonly string[]): void {
     for (const one of side) for (const other of this.#addresses.keys()) if (!side.includes(other)) this.cut(one, other);
   }
@@ -87,7 +87,7 @@ export class Links {
     return join(this.directory, `links-of-${nodeId}.json`);
   }
 
-  /** Replaces the file in one step, because nodes may read it at any time. */
+  /** Replaces each file atomically, because nodes may read it at any time. */
   #write(): void {
     for (const [nodeId, links] of this.#proxies) {
       const table = [...links].map(([other, link]) => [this.#addressOf(other), link.address]);

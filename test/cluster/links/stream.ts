@@ -1,11 +1,11 @@
 import type { Socket } from 'node:net';
 
-/** One direction of one connection: forwards bytes at once, later, or not at all. */
+/** One direction of one connection. Forwards, delays or drops bytes. */
 export class Stream {
   isCut = false;
   delayMs = 0;
   #hasLost = false;
-  /** Delayed bytes, in order. Timers of Node do not keep the order below a millisecond. */
+  /** Delayed bytes, in order. A queue is needed because Node timers do not preserve order within a millisecond. */
   readonly #waiting: { readonly due: number; readonly deliver: () => void }[] = [];
   #timer: NodeJS.Timeout | undefined;
 

@@ -6,9 +6,9 @@ import type { MirroredConfig } from './mirror-observer';
 
 type Configs = Readonly<Record<string, MirroredConfig>>;
 
-/** Waits until the leader reports that Redis has everything that is committed now. */
+/** Waits until the leader reports that Redis has everything committed so far. */
 export async function mirrorIsWhole(cluster: ClusterOfProcesses): Promise<void> {
-  await eventually('the mirror is whole', async (seen) => {
+  await eventually('the mirror is up to date', async (seen) => {
     const leader = await cluster.leaderNow();
     if (!leader) return undefined;
     const [status, reply] = [
@@ -22,7 +22,7 @@ export async function mirrorIsWhole(cluster: ClusterOfProcesses): Promise<void> 
   });
 }
 
-/** The configs of a project, from the API. */
+/** Reads a project's configs from the API. */
 export async function configsOf(cluster: ClusterOfProcesses, projectId: string): Promise<Configs> {
   const found: Record<string, MirroredConfig> = {};
   for (let cursor: string | null = ''; cursor !== null;) {
@@ -35,7 +35,7 @@ export async function configsOf(cluster: ClusterOfProcesses, projectId: string):
   return found;
 }
 
-/** The configs of a project, from Redis. */
+/** Reads a project's configs from Redis. */
 export async function mirroredOf(redis: Redis, projectId: string): Promise<Configs> {
   const prefix = `cfg:${projectId}:`;
   const found: Record<string, MirroredConfig> = {};

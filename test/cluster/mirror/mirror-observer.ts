@@ -2,7 +2,7 @@ import type { Redis } from 'ioredis';
 import { setTimeout as wait } from 'node:timers/promises';
 import type { RedisServer } from '../../support/redis-server';
 
-/** A config in the form of Redis. */
+/** A config as stored in Redis. */
 export interface MirroredConfig {
   readonly index: number;
   readonly version: number;
@@ -13,13 +13,13 @@ const lookMs = 5;
 const mostFaults = 20;
 
 /**
- * Reads the configs of a project from Redis all the time, and receives a notice of each change. No key may go back, no
- * version may have two contents, and each value must have the index of its fence. It ignores the times at which Redis
- * is away.
+ * Continuously reads a project's configs from Redis and subscribes to change notifications. It checks that no key goes
+ * back in time, no version has two contents, and each value's index matches its fence. Periods in which Redis is
+ * unavailable are ignored.
  */
 export class MirrorObserver {
   readonly faults: string[] = [];
-  /** The number of values that were read, and of notices that were received. */
+  /** The number of values read and notifications received. */
   values = 0;
   notices = 0;
   readonly #reader: Redis;
@@ -58,7 +58,7 @@ export class MirrorObserver {
     }
   }
 
-  /** Reads all keys and their fences at one moment. */
+  /** Reads all keys and their fences atomically. */
   async #compareAll(): Promise<void> {
     const asked = this.#reader.multi().hgetall(`cfg-fences:${this.projectId}`);
     for (const key of this.keys) asked.hgetall(`cfg:${this.projectId}:${key}`);
@@ -81,7 +81,7 @@ export class MirrorObserver {
     const newest = this.#newest.get(key);
     if (newest && !isLaterOrSame(found, newest))
       this.#fault(`${key} went from ${JSON.stringify(newest)} to ${JSON.stringify(found)}`);
-    if (found.index < before) this.#fault(`${key} came back with index ${index} after ${before}`);
+    if (found.index < before) this.#fault(`${key} reappeared with index ${index} after ${before}`);
     this.#newest.set(key, found);
   }
 
@@ -89,7 +89,7 @@ export class MirrorObserver {
     const { key, index } = JSON.parse(notice) as { readonly key: string; readonly index: number };
     this.notices += 1;
     const before = this.#told.get(key) ?? 0;
-    if (index < before) this.#fault(`the notice of ${key} at ${index} came after that at ${before}`);
+    if (index < before) this.#fault(`the notification for ${key} at ${index} came after the one at ${before}`);
     this.#told.set(key, index);
   }
 

@@ -25,10 +25,10 @@ const numbers = (...values: readonly number[]): Buffer => {
   return out;
 };
 
-/** A DNS server (RFC 1035, RFC 2782) that answers only questions for SRV records. */
+/** A DNS server (RFC 1035, RFC 2782) that answers only SRV queries. */
 export class SrvServer {
   readonly #records = new Map<string, readonly SrvTarget[]>();
-  /** The names of all questions, in order. */
+  /** The names of all queries received, in order. */
   readonly asked: string[] = [];
 
   private constructor(private readonly socket: Socket) {
@@ -42,7 +42,10 @@ export class SrvServer {
     return new SrvServer(socket);
   }
 
-  /** The environment variables that make a node resolve names here. `nodeOptions` are those it has already. */
+  /**
+   * Returns the environment variables that make a node use this server. `nodeOptions` is the node's existing
+   * NODE_OPTIONS.
+   */
   variables(nodeOptions = ''): Readonly<Record<string, string>> {
     const use = join(__dirname, 'use-srv-server.cjs');
     return {
@@ -65,7 +68,7 @@ export class SrvServer {
     const found = query.readUInt16BE(end) === types.srv ? (this.#records.get(name) ?? []) : [];
     const answers = found.map(({ name: target, port }) => {
       const data = Buffer.concat([numbers(0, 0, port), labels(target)]);
-      // 0xc00c refers to the name in the question.
+      // 0xc00c is a compression pointer to the name in the question.
       return Buffer.concat([numbers(0xc00c, types.srv, internet, 0, ttlSeconds, data.length), data]);
     });
     const flags = 0x8180;
@@ -78,7 +81,7 @@ export class SrvServer {
   }
 }
 
-/** Returns the name of the question, and the position of its type. */
+/** Returns the queried name, and the offset of the query type. */
 function nameIn(query: Buffer): { readonly name: string; readonly end: number } {
   const parts: string[] = [];
   let at = headerBytes;

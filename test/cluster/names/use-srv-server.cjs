@@ -1,4 +1,4 @@
-// Loaded into a node with --require: the name server of its machine is the one of the test.
+// Loaded into a node with --require, to point it at the test's DNS server.
 'use strict';
 const dns = require('node:dns');
 

@@ -8,19 +8,19 @@ import type { Fault, PairFault, Strike } from './schedule';
 
 /** How long to wait for a leader when a fault needs one. */
 const patienceMs = 10_000;
-/** This limit is long, because the cluster would stay smaller without the promotion. */
+/** A generous timeout, because a failed promotion would leave the cluster with fewer voters. */
 const longMs = 60_000;
 
-/** Carries out a schedule of faults on a cluster. Call `cluster.heal()` afterwards to undo the rest. */
+/** Injects a schedule of faults into a cluster. Call `cluster.heal()` afterwards to undo any remaining effects. */
 export class Nemesis {
-  /** The number of faults that happened, by kind. A fault that needs a leader may not have found one. */
+  /** The number of faults injected, by kind. A fault that needs a leader is skipped if there is none. */
   readonly struck = new Map<Fault, number>();
-  /** Unexpected answers to its own requests. */
+  /** Unexpected responses to the nemesis's own requests. */
   readonly faults: string[] = [];
   #joined = 0;
-  /** Got no vote in time. The next replacement goes on with this new node, or the cluster would only grow. */
+  /** A new node that did not become a voter in time. The next replacement reuses it, or the cluster would only grow. */
   #late: ClusterNode | undefined;
-  /** Keeps the starts and ends of one process from overlapping. */
+  /** Serializes the starts and kills of each node's process. */
   readonly #lifecycles = new Map<ClusterNode, Promise<void>>();
 
   readonly #pairFaults: PairFaults | undefined;
@@ -39,7 +39,7 @@ export class Nemesis {
     await Promise.all(under);
   }
 
-  /** Returns a strike of each kind that has not happened at all. */
+  /** Returns one scheduled fault of each kind that has not been injected yet. */
   missed(strikes: readonly Strike[]): readonly Strike[] {
     const first = new Map(strikes.toReversed().map((strike) => [strike.fault, strike]));
     return [...first.values()].filter(({ fault }) => !this.struck.has(fault));
@@ -109,12 +109,15 @@ export class Nemesis {
     return true;
   }
 
-  /** A node that was replaced meanwhile must not start again. */
+  /** A node that has been replaced in the meantime must not be restarted. */
   async #revive(node: ClusterNode): Promise<void> {
     if (!node.isRunning && this.cluster.nodes.includes(node)) await node.spawn();
   }
 
-  /** Replaces a node as if it got another machine: a new node joins and becomes a voter, and the old one is removed. */
+  /**
+   * Replaces a node as if moving it to another machine: a new node joins and becomes a voter, and the old one is
+   * removed.
+   */
   async #replace(old: ClusterNode | undefined): Promise<boolean> {
     if (old === undefined || old === this.#late) return false;
     const fresh = this.#late ?? (await this.#join());
@@ -154,7 +157,10 @@ export class Nemesis {
     return true;
   }
 
-  /** Resolves with whether it was done. It is no error if another fault keeps all nodes from doing it. */
+  /**
+   * Sends an admin request, and returns whether it succeeded. It is not an error if another fault prevents it on all
+   * nodes.
+   */
   async #asks(
     node: ClusterNode | undefined,
     what: (node: ClusterNode) => readonly [method: string, path: string, body?: unknown],
@@ -168,7 +174,7 @@ export class Nemesis {
         const reply = await this.cluster.admin.send(url, method, path, { body, headers });
         if (reply.type === 'answer' && reply.status < 300) return true;
         if (isRetryable(reply) || isAmbiguous(reply) || (reply.type === 'answer' && reply.status === 409)) continue;
-        // Another fault has just taken its vote, or replaced it.
+        // Another fault has just demoted or replaced the node.
         if (reply.type === 'answer' && codeOf(reply) === 'member-not-found') return false;
         this.faults.push(`${method} ${path}: ${replyText(reply)}`);
         return false;

@@ -3,10 +3,10 @@ import type { PostgresPair } from '../../support/postgres-pair';
 import type { PairServer } from '../../support/postgres-pair-server';
 import type { PairFault } from './schedule';
 
-/** Long enough for replicas to see the changes that became visible. */
+/** Long enough for replicas to see the changes that have become visible. */
 const betweenMs = 50;
 
-/** Carries out faults on a pair of servers one after the other, because each needs a complete pair. */
+/** Injects faults into a primary and standby one at a time, because each fault needs an intact pair. */
 export class PairFaults {
   #before: Promise<void> = Promise.resolve();
 
@@ -47,7 +47,7 @@ export class PairFaults {
   }
 }
 
-/** An administrator who does not want commits to hang cancels them, and then ends their sessions, again and again. */
+/** Simulates a DBA who repeatedly cancels hanging commits and then terminates their sessions. */
 async function endWaits(server: PairServer, lastsMs: number): Promise<void> {
   for (const until = performance.now() + lastsMs; performance.now() < until; await wait(betweenMs)) {
     await server.endWaits('pg_cancel_backend');

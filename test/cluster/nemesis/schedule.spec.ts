@@ -2,21 +2,24 @@ import { everyFault, faultsOfReplicas, schedule } from './schedule';
 
 const options = { nodes: 3, lengthMs: 60_000, faults: everyFault };
 
-describe('the schedule of faults', () => {
-  it('is the same for the same seed, and another for another', () => {
+describe('the fault schedule', () => {
+  it('depends only on the seed', () => {
     expect(schedule(7, options)).toEqual(schedule(7, options));
     expect(schedule(7, options)).not.toEqual(schedule(8, options));
   });
 
-  it.each([1, 2, 3, 4, 5, 6, 7, 8])('has every kind of fault within a minute, and ends in time (seed %i)', (seed) => {
-    for (const faults of [everyFault, faultsOfReplicas]) {
-      const strikes = schedule(seed, { ...options, faults });
-      expect(new Set(strikes.map(({ fault }) => fault))).toEqual(new Set(faults));
-      for (const { atMs, lastsMs } of strikes) expect(atMs + lastsMs).toBeLessThanOrEqual(options.lengthMs);
-    }
-  });
+  it.each([1, 2, 3, 4, 5, 6, 7, 8])(
+    'includes every kind of fault within a minute, and ends in time (seed %i)',
+    (seed) => {
+      for (const faults of [everyFault, faultsOfReplicas]) {
+        const strikes = schedule(seed, { ...options, faults });
+        expect(new Set(strikes.map(({ fault }) => fault))).toEqual(new Set(faults));
+        for (const { atMs, lastsMs } of strikes) expect(atMs + lastsMs).toBeLessThanOrEqual(options.lengthMs);
+      }
+    },
+  );
 
-  it('names nodes that there are, each once', () => {
+  it('targets only existing nodes, without duplicates', () => {
     for (const nodes of [1, 3, 5]) {
       for (const { fault, victims } of schedule(nodes, { ...options, nodes })) {
         expect(new Set(victims).size).toBe(victims.length);
@@ -27,7 +30,7 @@ describe('the schedule of faults', () => {
     }
   });
 
-  it('lets some faults meet', () => {
+  it('lets some faults overlap', () => {
     const meetings = [1, 2, 3].flatMap((seed) =>
       schedule(seed, options).filter((strike, n, all) => {
         const before = all[n - 1];

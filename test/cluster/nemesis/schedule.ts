@@ -14,7 +14,7 @@ export const everyFault = [
   'database-crash',
 ] as const;
 
-/** Faults of a primary and its standby that all replicas share. */
+/** Faults of the primary and standby that all replicas share. */
 export const faultsOfPair = [
   'primary-dies',
   'primary-hangs',
@@ -36,7 +36,7 @@ export const faultsOfOne: readonly Fault[] = [
   'database-crash',
 ];
 
-/** Faults for replicas that share a database. They have no links to each other, and no members to change. */
+/** Faults for replicas that share a database. They have no links to each other and no membership to change. */
 export const faultsOfReplicas: readonly Fault[] = [
   ...(['kill', 'pause', 'kill-leader', 'restart-all', 'transfer', 'database', 'database-crash'] as const),
   ...faultsOfPair,
@@ -45,7 +45,7 @@ export const faultsOfReplicas: readonly Fault[] = [
 export interface Strike {
   readonly atMs: number;
   readonly fault: Fault;
-  /** Positions of nodes. The leader is determined when the fault begins. */
+  /** Node indexes. A fault that targets the leader looks it up when it starts. */
   readonly victims: readonly number[];
   readonly lastsMs: number;
 }
@@ -60,8 +60,8 @@ const gapMs = { from: 400, to: 2_000 };
 const strikeMs = { from: 300, to: 3_500 };
 
 /**
- * The faults of a run and their times, which depend only on the seed. Each kind is used once before any is repeated. A
- * third of the faults begins while the last one still lasts, so that they overlap.
+ * Builds a run's fault schedule, which depends only on the seed. Each kind is used once before any repeats. A third of
+ * the faults start before the previous one has ended, so that they overlap.
  */
 export function schedule(seed: number, { nodes, lengthMs, faults }: ScheduleOptions): readonly Strike[] {
   const chance = new Chance(seed);
@@ -85,7 +85,7 @@ function victimsOf(fault: Fault, nodes: number, chance: Chance): readonly number
     case 'pause':
     case 'database':
     case 'database-crash':
-      // Sometimes there are so many that no majority is left.
+      // Sometimes this takes out enough nodes to lose the quorum.
       return places.slice(0, chance.between(1, Math.max(1, Math.ceil(nodes / 2))));
     case 'cut':
       return places.slice(0, chance.between(1, Math.max(1, nodes - 1)));

@@ -15,13 +15,14 @@ import type { LinkProxy } from '../links/link-proxy';
 import { patienceMs } from '../patience';
 import type { Reaper } from './reaper';
 
-/** The build of this checkout, unless `CLUSTER_SERVER` names the main.js of another one. */
+/** The current build, unless `CLUSTER_SERVER` points to the main.js of another one. */
 const defaultEntry = process.env.CLUSTER_SERVER ?? join(process.cwd(), 'dist', 'apps', 'server', 'src', 'main.js');
 const tailLines = 60;
 
 /**
- * `shared`: a database on the PostgreSQL of the tests. `linked`: the same through a link that can be cut, so that only
- * one node loses its server. `own`: the embedded PostgreSQL of the node.
+ * - `shared`: a database on the tests' PostgreSQL server.
+ * - `linked`: the same, behind a link that can be cut, so that only one node loses its database.
+ * - `own`: the node's embedded PostgreSQL.
  */
 export type Databases = 'shared' | 'linked' | 'own';
 
@@ -31,15 +32,15 @@ export interface NodePlace {
   readonly apiPort: number;
   readonly raftPort: number;
   readonly databases: Databases;
-  /** Alternatively, a database with the log that all replicas share. Each has its own link to it. */
+  /** For CONSENSUS=database: the database that all replicas share. Each replica has its own link to it. */
   readonly pair?: PostgresPair | undefined;
-  /** Another build of the server. */
+  /** The entry point of a different server build. */
   readonly entry?: string;
-  /** Whether its API has a certificate. */
+  /** Whether the API uses TLS. */
   readonly isSecure?: boolean;
 }
 
-/** A server process with its data directory and its database, and the faults that can happen to it. */
+/** A server process with its data directory and database, and methods for injecting faults. */
 export class ClusterNode {
   readonly url: string;
   readonly dataDir: string;
@@ -74,7 +75,7 @@ export class ClusterNode {
     return `127.0.0.1:${this.#raftPort}`;
   }
 
-  /** Whether its process exists, paused or not. */
+  /** Whether the process exists, even if it is paused. */
   get isRunning(): boolean {
     return this.#child !== undefined && this.#child.exitCode === null && this.#child.signalCode === null;
   }
@@ -83,12 +84,12 @@ export class ClusterNode {
     return this.#isPaused;
   }
 
-  /** Undefined while it does not run. */
+  /** Undefined while the process is not running. */
   get pid(): number | undefined {
     return this.isRunning ? this.#child?.pid : undefined;
   }
 
-  /** The time since its process was started. */
+  /** The time since the process was started. */
   get uptimeMs(): number {
     return performance.now() - this.#startedAt;
   }
@@ -109,9 +110,9 @@ export class ClusterNode {
     return this.log.split('\n').slice(-tailLines).join('\n');
   }
 
-  /** Starts the process without waiting for it. `more` overrides its environment for this start. */
+  /** Starts the process without waiting for it. `overrides` changes its environment for this start only. */
   async spawn(more: Readonly<Record<string, string | undefined>> = {}): Promise<void> {
-    if (this.isRunning) throw new Error(`${this.id} runs already`);
+    if (this.isRunning) throw new Error(`${this.id} is already running`);
     const env = { ...(await this.environment()), ...more };
     const child = spawn(process.execPath, [this.#entry], {
       env,
@@ -151,13 +152,13 @@ export class ClusterNode {
     return this.#end('SIGKILL');
   }
 
-  /** Stops the node as an operator does. Resolves when it has ended. */
+  /** Stops the node gracefully with SIGTERM, and resolves when it has exited. */
   stop(): Promise<void> {
     this.resume();
     return this.#end('SIGTERM');
   }
 
-  /** Sends SIGSTOP: the process keeps its connections, but is silent. */
+  /** Sends SIGSTOP. The process keeps its connections but stops responding. */
   pause(): void {
     if (!this.isRunning || this.#isPaused) return;
     this.#isPaused = true;
@@ -170,30 +171,30 @@ export class ClusterNode {
     if (this.isRunning) this.#child?.kill('SIGCONT');
   }
 
-  /** Uses another port for peers from the next start on, like a pod that comes back elsewhere. */
+  /** Uses another peer port from the next start on, like a rescheduled pod. */
   moveTo(raftPort: number): void {
     this.#raftPort = raftPort;
   }
 
-  /** Uses another build from the next start on, or that of this checkout if none is given. */
+  /** Uses another build from the next start on. Undefined selects the current build. */
   runs(entry: string | undefined): void {
     this.#entry = entry ?? defaultEntry;
   }
 
-  /** Replaces its disk by an empty one. */
+  /** Deletes the node's data directory and database. */
   async wipe(): Promise<void> {
-    if (this.isRunning) throw new Error(`${this.id} runs`);
+    if (this.isRunning) throw new Error(`${this.id} is still running`);
     await this.#dropDatabase();
     rmSync(this.dataDir, { recursive: true, force: true, maxRetries: 20, retryDelay: 100 });
   }
 
-  /** Crashes its database: kills the postmaster of an embedded one, and ends all sessions of a shared one. */
+  /** Kills the postmaster of an embedded database, or terminates all sessions of a shared one. */
   async strikeDatabase(): Promise<void> {
     if (this.place.databases === 'own') return void process.kill(new EmbeddedServer(this.dataDir).processId, 'SIGKILL');
     await this.endDatabaseSessions();
   }
 
-  /** Ends all sessions, like a server that restarts at once. */
+  /** Terminates all sessions, like a server that restarts instantly. */
   async endDatabaseSessions(): Promise<void> {
     await this.query(
       'SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = current_database() AND pid <> pg_backend_pid()',
@@ -207,12 +208,12 @@ export class ClusterNode {
   }
 
   /**
-   * Crashes its database server. The node itself restarts an embedded one. A server behind a link is away for this
-   * time.
+   * Crashes the database server. The node restarts an embedded one itself. A server behind a link is unreachable for
+   * the given time.
    */
   async crashDatabase(lastsMs: number): Promise<void> {
     if (this.#pairLink !== undefined) {
-      // The other replicas still reach the shared server, and this one does not notice the end of its connections.
+      // The other replicas can still reach the shared server, and this one's connections hang without closing.
       this.#pairLink.cut();
       await wait(lastsMs);
       return this.healDatabase();
@@ -237,7 +238,7 @@ export class ClusterNode {
     await this.#dropDatabase();
   }
 
-  /** The environment of its process. */
+  /** Returns the environment for the node's process. */
   async environment(): Promise<NodeJS.ProcessEnv> {
     const { PATH, HOME, TMPDIR } = process.env;
     return {

@@ -15,17 +15,17 @@ import { Reaper } from './reaper';
 
 export interface ClusterOptions {
   readonly size: number;
-  /** The default is `shared`. */
+  /** Defaults to `shared`. */
   readonly databases?: Databases;
-  /** Alternatively, replicas without a log of their own that share this database (CONSENSUS=database). */
+  /** If set, the nodes are replicas without their own log that share this database (CONSENSUS=database). */
   readonly pair?: PostgresPair;
-  /** Variables for every node. Those of a single node override them. */
+  /** Variables for every node. Per-node variables override them. */
   readonly variables?: Readonly<Record<string, string>>;
-  /** Returns the variables for one node. Called once for each. */
+  /** Returns the variables for one node. Called once per node. */
   readonly variablesOf?: (nodeId: string) => Readonly<Record<string, string>>;
-  /** Whether the API of each node has a certificate, which comes from its variables. */
+  /** Whether each node's API uses TLS, with a certificate from its variables. */
   readonly isSecure?: boolean;
-  /** The main.js of another build, by node id. */
+  /** Returns the main.js of a different build for a node. */
   readonly entryOf?: (nodeId: string) => string | undefined;
 }
 
@@ -39,13 +39,13 @@ const defaults = {
 };
 
 /**
- * Secrets for each kind of cluster: members authenticate each other, and replicas of one database sign tokens with the
- * same secret.
+ * Secrets for each engine: Raft nodes authenticate each other, and replicas of one database sign tokens with a shared
+ * secret.
  */
 const raftSecrets = { CLUSTER_SECRET: clusterSecret };
 const replicaSecrets = { JWT_SECRETS: `tests:${clusterSecret}` };
 
-/** Real server processes, each with its data and its database, on a network whose every link can be cut. */
+/** Real server processes, each with its own data and database, on a network in which every link can be cut. */
 export class ClusterOfProcesses {
   readonly admin = new Administrator(
     () => this.running.map(({ url }) => url),
@@ -53,7 +53,7 @@ export class ClusterOfProcesses {
   );
   readonly #nodes = new Map<string, ClusterNode>();
   readonly #formed: string[] = [];
-  /** The former addresses of removed nodes, because the settings of the others still name them. */
+  /** The addresses of removed nodes, which the other nodes' settings still refer to. */
   readonly #retired = new Map<string, string>();
 
   private constructor(
@@ -77,7 +77,7 @@ export class ClusterOfProcesses {
     return [...this.#nodes.values()];
   }
 
-  /** The database that all nodes share, if they do. */
+  /** The shared database, if there is one. */
   get pair(): PostgresPair | undefined {
     return this.options.pair;
   }
@@ -89,7 +89,7 @@ export class ClusterOfProcesses {
 
   node(id: string): ClusterNode {
     const node = this.#nodes.get(id);
-    if (node === undefined) throw new Error(`there is no ${id}`);
+    if (node === undefined) throw new Error(`${id} does not exist`);
     return node;
   }
 
@@ -113,7 +113,7 @@ export class ClusterOfProcesses {
     return node;
   }
 
-  /** Adds a node that will join through the running ones, and logs what it waits for. */
+  /** Adds a node that will join through the running ones, and logs its progress. */
   join(id: string): Promise<ClusterNode> {
     const CLUSTER_JOIN = this.running.map(({ raftAddress }) => raftAddress).join();
     return this.add(id, { CLUSTER_JOIN, LOG_LEVEL: 'info' });
@@ -128,15 +128,13 @@ export class ClusterOfProcesses {
     rmSync(node.dataDir, { recursive: true, force: true, maxRetries: 20, retryDelay: 250 });
   }
 
-  /** Gives a stopped node another address. The others learn it only from the node. */
+  /** Gives a stopped node a new address. The others learn it only from the node itself. */
   async move(id: string): Promise<void> {
     this.node(id).moveTo(await freePort());
     await this.links.add(id, this.node(id).raftAddress);
   }
 
-  /**
-   * The status that this node reports about the cluster and itself without asking others; undefined without an answer.
-   */
+  /** Returns the node's local view of the cluster, or undefined if it does not respond. */
   async status(node: ClusterNode): Promise<ClusterStatus | undefined> {
     const reply = await this.admin.send(node.url, 'GET', '/v1/cluster?consistency=local', { timeoutMs: 2_000 });
     return reply.type === 'answer' && reply.status === 200 ? statusIn(reply) : undefined;
@@ -148,14 +146,14 @@ export class ClusterOfProcesses {
   }
 
   async leaderNow(): Promise<ClusterNode | undefined> {
-    // A single node always leads.
+    // A single node is always the leader.
     if (this.nodes.length === 1) return this.running[0];
     const leader = agreedLeader(await this.statuses());
     return leader === undefined ? undefined : this.#nodes.get(leader);
   }
 
   leader(withinMs = patienceMs): Promise<ClusterNode> {
-    return eventually('a leader that a majority follows', () => this.leaderNow(), withinMs);
+    return eventually('there is a leader that a majority follows', () => this.leaderNow(), withinMs);
   }
 
   async followers(): Promise<readonly ClusterNode[]> {
@@ -168,24 +166,24 @@ export class ClusterOfProcesses {
     await Promise.all(nodes.map((node) => node.untilReady(withinMs)));
     if (this.nodes.length === 1) return [];
     return eventually(
-      'all nodes hold the same',
+      'all nodes have the same state',
       async (seen) => {
         const statuses = await this.statuses(nodes);
         const isAnswered = statuses.length === nodes.length;
-        const differs = seen(isAnswered ? difference(statuses) : `${statuses.length} of ${nodes.length} answer`);
+        const differs = seen(isAnswered ? difference(statuses) : `${statuses.length} of ${nodes.length} respond`);
         return differs === undefined && statuses;
       },
       withinMs,
     );
   }
 
-  /** Waits until these nodes are ready, and close enough behind the leader to replace another one at once. */
+  /** Waits until these nodes are close enough to the leader to take over from another node immediately. */
   async caughtUp(nodes: readonly ClusterNode[]): Promise<void> {
     const leader = await this.leader();
     await eventually(`${nodes.map(({ id }) => id).join()} have caught up`, async () => {
-      const own = await this.status(leader);
+      const leaderStatus = await this.status(leader);
       const near = (await this.statuses(nodes)).filter(
-        ({ appliedIndex }) => appliedIndex >= (own?.commitIndex ?? Infinity) - 100,
+        ({ appliedIndex }) => appliedIndex >= (leaderStatus?.commitIndex ?? Infinity) - 100,
       );
       return near.length === nodes.length;
     });
@@ -201,14 +199,14 @@ export class ClusterOfProcesses {
     await Promise.all(this.nodes.filter(({ isRunning }) => !isRunning).map((node) => node.spawn()));
   }
 
-  /** Waits for this line in the log of the node, because the log arrives through a pipe, with a delay. */
+  /** Waits for the text to appear in the node's log, which arrives through a pipe with a delay. */
   async logged(node: ClusterNode, text: string | RegExp): Promise<void> {
     await eventually(`${node.id} has logged ${String(text)}`, () =>
       typeof text === 'string' ? node.log.includes(text) : text.test(node.log),
     );
   }
 
-  /** Ends all processes. The logs are kept with `keepLogs`; name their folder in the message of the failure. */
+  /** Ends all processes. With `keepLogs`, the logs are kept; mention their directory in the failure message. */
   async close({ keepLogs = false } = {}): Promise<void> {
     await Promise.all(this.nodes.map((node) => node.dispose()));
     await this.links.close();
@@ -221,7 +219,7 @@ export class ClusterOfProcesses {
 
   #variablesOf(id: string): Readonly<Record<string, string>> {
     if (this.options.pair !== undefined) return { ...defaults, ...replicaSecrets, ...this.options.variables };
-    // A single node needs no peers. The first nodes of a larger cluster know each other.
+    // A single node needs no peers. The initial nodes of a larger cluster know each other.
     const isFirst = this.#formed.includes(id);
     const peers = this.#formed
       .map((peer) => `${peer}=${this.#nodes.get(peer)?.raftAddress ?? this.#retired.get(peer)}`)
@@ -235,7 +233,7 @@ export class ClusterOfProcesses {
   }
 }
 
-/** Runs `work` with a started cluster. If it fails, the message contains the end of every node's log. */
+/** Runs `work` with a running cluster. On failure, the error message includes the end of every node's log. */
 export async function withCluster(
   options: ClusterOptions,
   work: (cluster: ClusterOfProcesses) => Promise<void>,

@@ -11,7 +11,7 @@ export interface Member {
   readonly version: string;
 }
 
-/** The answer of one node to GET /v1/cluster. */
+/** One node's response to GET /v1/cluster. */
 export interface ClusterStatus {
   readonly clusterId: string;
   readonly nodeId: string;
@@ -27,7 +27,7 @@ export interface ClusterStatus {
 
 export const statusIn = ({ body }: Answer): ClusterStatus => body as unknown as ClusterStatus;
 
-/** Returns the node that reports to be the leader, if a majority of the voters follows it in the same term. */
+/** Returns the node that claims to be the leader, if a majority of voters follows it in the same term. */
 export function agreedLeader(statuses: readonly ClusterStatus[]): string | undefined {
   const leaders = statuses.filter(({ role }) => role === 'leader').sort((a, b) => b.term - a.term);
   const [leader] = leaders;
@@ -39,7 +39,7 @@ export function agreedLeader(statuses: readonly ClusterStatus[]): string | undef
   return following.length > voters.length / 2 ? leader.nodeId : undefined;
 }
 
-/** Describes how the data of these nodes differs; undefined if it is the same. */
+/** Describes how the nodes' states differ, or returns undefined if they are the same. */
 export function difference(statuses: readonly ClusterStatus[]): string | undefined {
   const shown = statuses.map(
     ({ nodeId, appliedIndex, flushedIndex, stateHash }) => `${nodeId} ${appliedIndex}/${flushedIndex} ${stateHash}`,

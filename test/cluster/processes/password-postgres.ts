@@ -6,9 +6,7 @@ import { queryOnce } from '../../support/postgres-directory';
 
 const database = 'configs';
 
-/**
- * A PostgreSQL that an operator runs for one node: roles need their passwords, but the account of the server does not.
- */
+/** An external PostgreSQL server for one node. All roles except the server's own account need a password. */
 export class PasswordPostgres {
   private constructor(private readonly server: EmbeddedPostgres) {}
 

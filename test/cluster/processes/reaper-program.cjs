@@ -1,5 +1,5 @@
-// Ends what a test run leaves behind when it is killed itself: it holds the other end of a pipe, on which the run says
-// "+pid" and "-pid", and "! directory" for what is to be removed. When the pipe closes, the run is over.
+// Cleans up after a test run that is killed. The run writes "+pid" and "-pid" to this process's stdin to track
+// processes, and "! directory" to mark a directory for removal. When the pipe closes, the run is over.
 'use strict';
 const { rmSync } = require('node:fs');
 const { createInterface } = require('node:readline');
@@ -18,12 +18,12 @@ createInterface({ input: process.stdin })
   .on('close', () => {
     for (const pid of processes) {
       try {
-        process.kill(pid, 'SIGKILL'); // a stopped process dies of it too
+        process.kill(pid, 'SIGKILL'); // SIGKILL also ends a stopped process.
       } catch {
-        // it has ended by itself
+        // The process has already exited.
       }
     }
-    // The databases of killed nodes shut down by themselves, and write until they have.
+    // The databases of killed nodes shut down on their own, and keep writing until then.
     setTimeout(
       () => {
         for (const directory of directories)

@@ -9,7 +9,7 @@ import { temporaryDirectory } from '../../support/postgres-directory';
 
 const reaperProgram = join(__dirname, 'reaper-program.cjs');
 
-/** A test run with two nodes, one of them stopped. It prints their process ids. */
+/** A mock test run that leaves two nodes behind, one of them stopped. It prints their PIDs. */
 const run = `
   const { spawn } = require('node:child_process');
   const [, reaperProgram, directory] = process.argv;
@@ -41,7 +41,7 @@ describe('the reaper', () => {
     directory.remove();
   });
 
-  it.each(['killed', 'interrupted', 'end'])('leaves no node and no file of a run that is over (%s)', async (how) => {
+  it.each(['killed', 'interrupted', 'end'])('removes all nodes and files after a run ends (%s)', async (how) => {
     const data = join(directory.path, how);
     mkdirSync(data);
     const child = spawn(process.execPath, ['-e', run, '--', reaperProgram, data, how], {
@@ -54,7 +54,7 @@ describe('the reaper', () => {
       expect(nodes.map(isThere)).toEqual([true, true, false]);
       child.kill(how === 'killed' ? 'SIGKILL' : 'SIGINT');
     }
-    await eventually('no node is there', () => !nodes.some(isThere));
-    await eventually('its files are gone', () => !existsSync(data));
+    await eventually('all nodes have exited', () => !nodes.some(isThere));
+    await eventually('its files are deleted', () => !existsSync(data));
   });
 });

@@ -4,13 +4,13 @@ import { once } from 'node:events';
 import type { Writable } from 'node:stream';
 import { join } from 'node:path';
 
-/** A separate process that ends the nodes of this process when it dies, for whatever reason. */
+/** A separate process that kills this process's nodes when it dies, for whatever reason. */
 export class Reaper {
   readonly #child: ChildProcess;
   readonly #pipe: Writable;
 
   constructor() {
-    // Detached, so that neither Ctrl-C nor the end of the terminal reaches it.
+    // Detached, so that neither Ctrl-C nor closing the terminal reaches it.
     this.#child = spawn(process.execPath, [join(__dirname, 'reaper-program.cjs')], {
       detached: true,
       stdio: ['pipe', 'ignore', 'inherit'],
@@ -20,7 +20,7 @@ export class Reaper {
     this.#child.unref();
   }
 
-  /** Ends this child together with this process. */
+  /** Kills this child when this process ends. */
   watch(child: ChildProcess): void {
     const { pid } = child;
     if (pid === undefined) return;
@@ -28,17 +28,17 @@ export class Reaper {
     child.once('exit', () => this.#pipe.writable && this.#pipe.write(`-${pid}\n`));
   }
 
-  /** Removes this directory together with this process. */
+  /** Removes this directory when this process ends. */
   own(directory: string): void {
     this.#pipe.write(`! ${directory}\n`);
   }
 
-  /** Keeps this directory after all. */
+  /** Cancels the removal of this directory. */
   leave(directory: string): void {
     this.#pipe.write(`= ${directory}\n`);
   }
 
-  /** Ends and removes everything now. */
+  /** Kills and removes everything now. */
   async close(): Promise<void> {
     const exited = once(this.#child, 'exit');
     this.#pipe.end();

@@ -1,7 +1,7 @@
 import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** Settings that a node reads from files. Each is readable only by its owner, and is replaced by renaming a new one. */
+/** Settings that a node reads from files. Each file is readable only by its owner, and is replaced atomically. */
 export class SecretFiles {
   constructor(private readonly directory: string) {}
 

@@ -1,8 +1,8 @@
 import type { ClusterNode } from './cluster-node';
 
 /**
- * The position of the node's database, and a hash of each replicated table with rows. Empty columns do not count,
- * because builds without them store the same.
+ * Returns the position of the node's database, and a hash of each non-empty replicated table. Null columns are ignored,
+ * so that builds with and without them compare equal.
  */
 export async function storedRows(node: ClusterNode): Promise<Readonly<Record<string, unknown>>> {
   const tables = await node.query(

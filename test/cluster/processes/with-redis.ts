@@ -2,7 +2,7 @@ import { RedisServer } from '../../support/redis-server';
 import type { ClusterOfProcesses, ClusterOptions } from './cluster-of-processes';
 import { withCluster } from './cluster-of-processes';
 
-/** Runs `work` with three nodes and a Redis, which keeps its data over a restart only with `isKept`. */
+/** Runs `work` with three nodes and a Redis server. Redis keeps its data across restarts only with `isPersistent`. */
 export async function withRedis(
   { isKept = false, variables, ...options }: Omit<ClusterOptions, 'size'> & { readonly isKept?: boolean },
   work: (cluster: ClusterOfProcesses, redis: RedisServer) => Promise<void>,

@@ -1,8 +1,7 @@
 import type { ClusterNode } from './cluster-node';
 
 /**
- * The number of reads that the read workers of these nodes have answered since each node started; NaN if a node does
- * not report it.
+ * Returns the number of reads that these nodes' workers have served since startup, or NaN if a node does not report it.
  */
 export async function workerAnswers(nodes: readonly ClusterNode[]): Promise<number> {
   const counts = nodes.map(async ({ url }) => {

@@ -1,8 +1,8 @@
-/** A version of a config in the protected project, as PostgreSQL has it. */
+/** A config version in the protected project, as stored in PostgreSQL. */
 export interface Version {
   readonly key: string;
   readonly version: number;
-  /** With the schema; null for a deletion. */
+  /** The schema ID and content, or null for a deletion. */
   readonly value: string | null;
   readonly index: number;
 }
@@ -14,7 +14,7 @@ export interface RequestEvent {
   readonly index: number;
 }
 
-/** When somebody got a role in the project, or lost it. */
+/** A user gaining or losing a role in the project. */
 export interface RoleChange {
   readonly userId: string;
   readonly isMember: boolean;
@@ -30,14 +30,15 @@ export interface Trail {
 }
 
 export interface Verdict {
-  /** How many versions were made for each reason. */
+  /** The number of versions created by each kind of authorization. */
   readonly counts: Readonly<Record<'published' | 'emergency' | 'ended' | 'undone', number>>;
   readonly faults: readonly string[];
 }
 
 /**
- * Judges each version by the trail alone, with none of the product's rules: it has to come from a request that somebody else
- * approved as it was, from an emergency, from an end, or from an undo of the version before it.
+ * Checks each version against the stored history alone, independently of the product's rules. It must come from a
+ * change request that another user approved in its final form, an emergency change, an expiry, or an undo of the
+ * previous version.
  */
 export function judge({ since, versions, events, roles }: Trail): Verdict {
   const counts = { published: 0, emergency: 0, ended: 0, undone: 0 };
@@ -50,7 +51,7 @@ export function judge({ since, versions, events, roles }: Trail): Verdict {
   for (const { key, version, value, index } of versions) {
     if (index < since) continue;
     const event = events.find((one) => one.index === index && one.type in counts);
-    const name = `${key} in version ${version}, index ${index}`;
+    const name = `${key} version ${version}, index ${index}`;
     if (event?.type === 'emergency' || event?.type === 'ended') counts[event.type] += 1;
     else if (event?.type === 'published') {
       counts.published += 1;
@@ -58,13 +59,13 @@ export function judge({ since, versions, events, roles }: Trail): Verdict {
       const written = own.findLastIndex(({ type }) => type === 'opened' || type === 'edited');
       const author = own[0]?.actorId;
       const approvers = own.slice(written + 1).filter((one) => one.type === 'approved' && one.actorId !== author);
-      if (approvers.length === 0) faults.push(`${name}: nobody has approved it as it is`);
+      if (approvers.length === 0) faults.push(`${name}: its final content was not approved`);
       else if (!approvers.some(({ actorId }) => isMember(String(actorId), index)))
-        faults.push(`${name}: who approved it had no role any more`);
+        faults.push(`${name}: the approver no longer had a role`);
     } else if (valueOf.get(`${key} ${version - 2}`) === value && !undone.has(`${key} ${version - 1}`)) {
       counts.undone += 1;
       undone.add(`${key} ${version}`);
-    } else faults.push(`${name}: nobody has agreed to it`);
+    } else faults.push(`${name}: the change was not authorized`);
   }
   return { counts, faults };
 }

@@ -21,8 +21,8 @@ const password = 'a password that is long enough';
 const people = 3;
 
 /**
- * Editors who ask for changes of a protected project, approve, publish and edit them in any order, and try every way around that.
- * Each of them loses the role now and then.
+ * Simulated users who open, edit, approve and publish change requests for a protected project in random order, and try
+ * every way to bypass protection. Each occasionally loses their role.
  */
 export class People {
   readonly faults: string[] = [];
@@ -39,7 +39,7 @@ export class People {
     private readonly chance: Chance,
   ) {}
 
-  /** Creates the configs and the people, then protects the project. */
+  /** Creates the configs and users, and then protects the project. */
   async start(): Promise<void> {
     const { projectId, schemaId, keys } = this.place;
     for (const key of keys)
@@ -83,7 +83,7 @@ export class People {
     }
   }
 
-  /** An item for a config as it is now, or as it was. */
+  /** Builds a change for a random config, based on its current version. */
   async #anItem(person: Person): Promise<object | undefined> {
     const key = this.chance.pick(this.place.keys) ?? '';
     const path = `/v1/projects/${this.place.projectId}/configs/${key}`;
@@ -102,7 +102,7 @@ export class People {
     if (item) this.#note(await this.#send(person, 'POST', '/v1/requests', { title: 'one more', items: [item] }));
   }
 
-  /** With a hash that the person has seen, which may be that of an earlier content. */
+  /** Acts on a change request using a previously seen hash, which may be outdated. */
   async #decide(person: Person): Promise<void> {
     const seen = this.chance.pick(this.#hashes.slice(-12));
     if (!seen) return;
@@ -114,7 +114,7 @@ export class People {
       return;
     }
     const decision = kind < 0.6 ? 'approve' : kind < 0.95 ? 'publish' : 'reject';
-    // Whoever publishes has just read it.
+    // Publishing always uses a freshly read hash.
     const now = decision === 'publish' ? this.#note(await this.#send(person, 'GET', path)) : seen;
     if (now) await this.#send(person, 'POST', `${path}/${decision}`, { hash: now.hash });
   }
@@ -124,7 +124,7 @@ export class People {
     if (!item) return;
     const { key, operation, expectedVersion, content, schemaId } = item;
     const configs = `/v1/projects/${this.place.projectId}/configs`;
-    const urgent = this.chance.happens(0.1) ? { emergency: 'It burns.' } : {};
+    const urgent = this.chance.happens(0.1) ? { emergency: 'Production is down.' } : {};
     const last = Number(expectedVersion) - 1;
     if (this.chance.happens(0.3)) await this.#send(person, 'POST', '/v1/changesets', { title: 'alone', items: [item] });
     else if (operation === 'create') await this.#send(person, 'POST', configs, { key, schemaId, content, ...urgent });
@@ -151,7 +151,7 @@ export class People {
   }
 }
 
-/** What the node has stored of the protected project since it was protected. */
+/** Reads the stored history of the protected project. */
 export async function trailOf(node: ClusterNode, projectId: string): Promise<Trail> {
   const [protection] = await node.query(
     `SELECT min(index)::float8 AS index FROM audit_records WHERE command = 'protection.set@1' AND project_id = '${projectId}'`,

@@ -4,7 +4,7 @@ import { replyText, send } from '../clients/request';
 import type { ClusterNode } from '../processes/cluster-node';
 import type { ClusterOfProcesses } from '../processes/cluster-of-processes';
 
-/** A project with one config that uses a secret, and one that does not. */
+/** A project with one config that uses a secret and one that does not. */
 export class SecretProject {
   private constructor(
     private readonly cluster: ClusterOfProcesses,
@@ -27,7 +27,7 @@ export class SecretProject {
 
   /** Stores the secret through one node. Retries while the cluster has no leader. */
   put(node: ClusterNode, value: string): Promise<Answer> {
-    return eventually(`${node.id} decides on the secret`, async (seen) => {
+    return eventually(`${node.id} accepts or rejects the secret`, async (seen) => {
       const path = `/v1/projects/${this.id}/secrets/password`;
       const reply = await this.cluster.admin.send(node.url, 'PUT', path, { body: { value } });
       seen(replyText(reply));
@@ -35,9 +35,9 @@ export class SecretProject {
     });
   }
 
-  /** The value that a service gets from the node, or the problem code. */
+  /** Returns the value that a service gets from the node, or the problem code. */
   async read(node: ClusterNode): Promise<unknown> {
-    const { body } = await eventually(`${node.id} decides on the read`, async () => {
+    const { body } = await eventually(`${node.id} serves or rejects the read`, async () => {
       const reply = await send(node.url, { method: 'GET', path: `/v1/read/${this.apiKey}/db`, timeoutMs: 10_000 });
       return reply.type === 'answer' && isFinal(reply) && reply;
     });
@@ -47,9 +47,9 @@ export class SecretProject {
 
 const isFinal = ({ status, body }: Answer): boolean => status < 500 || body['code'] === 'secrets-key-missing';
 
-/** Waits until the encryption check of /ready says this and all others pass. Resolves with the HTTP status. */
+/** Waits until the encryption check in /ready contains this text and all other checks pass. Returns the HTTP status. */
 export function untilKeyCheck(node: ClusterNode, text: string): Promise<number> {
-  return eventually(`/ready of ${node.id} says ${text}`, async (seen) => {
+  return eventually(`/ready of ${node.id} reports ${text}`, async (seen) => {
     const reply = await send(node.url, { method: 'GET', path: '/ready', timeoutMs: 2_000 });
     seen(replyText(reply));
     if (reply.type !== 'answer') return undefined;

@@ -3,7 +3,7 @@ import { Truth } from './pairs';
 
 const password = { $secret: 'db' };
 const revision = (version: number, modIndex: number, n: number) => ({ version, modIndex, content: { n, password } });
-/** At 12 the secret gets a new value, which makes new versions of both. */
+/** At index 12 the secret is rotated, which creates new versions of both configs. */
 const truth = new Truth(
   new Map([
     ['one', [revision(1, 10, 1), revision(2, 12, 1), revision(3, 14, 2)]],
@@ -20,7 +20,7 @@ const by = 'a service';
 
 it.each<readonly [what: string, seen: readonly Seen[], fault: string | undefined]>([
   [
-    'every moment, in its order',
+    'consistent snapshots in order',
     [
       { by, configs: [one(1, 1, 'old'), two(1, 'old')] },
       { by, configs: [one(3, 2, 'new'), two(2, 'new')] },
@@ -35,12 +35,12 @@ it.each<readonly [what: string, seen: readonly Seen[], fault: string | undefined
     'two 1 was',
   ],
   [
-    'two configs of two moments',
+    'two configs from different points in time',
     [{ by, configs: [one(2, 1, 'new'), two(1, 'old')] }],
-    'never there together: one 2,two 1',
+    'never existed together: one 2,two 1',
   ],
   [
-    'a step back',
+    'a version that goes back in time',
     [
       { by, configs: [one(2, 1, 'new')] },
       { by, configs: [one(1, 1, 'old')] },
@@ -55,8 +55,8 @@ it.each<readonly [what: string, seen: readonly Seen[], fault: string | undefined
     ],
     undefined,
   ],
-  ['a version that never was', [{ by, configs: [two(9, 'new')] }], 'two 9 was never there'],
-])('pairs of a config and its secret: %s', (_what, seen, fault) => {
+  ['a version that never existed', [{ by, configs: [two(9, 'new')] }], 'two 9 was never written'],
+])('checks %s', (_what, seen, fault) => {
   const faults = truth.faultsIn(seen);
   if (fault === undefined) expect(faults).toEqual([]);
   else expect(faults.join('\n')).toContain(fault);

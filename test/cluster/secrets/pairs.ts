@@ -7,21 +7,21 @@ export interface SeenConfig {
   readonly content: JsonValue;
 }
 
-/** What one answer or event showed a service. */
+/** The configs that a service saw in one response or event. */
 export interface Seen {
-  /** Each asks for one thing after the other. */
+  /** The reader. Each reader's requests are sequential. */
   readonly by: string;
   readonly configs: readonly SeenConfig[];
 }
 
-/** A new value of a secret, and the log index from which it was there. */
+/** A new value of a secret, and the log index at which it took effect. */
 export interface Put {
   readonly name: string;
   readonly value: string;
   readonly index: number;
 }
 
-/** A version of a config as people see it, from its history. */
+/** A config version from the history, with unresolved secret references. */
 export interface Revision {
   readonly version: number;
   readonly modIndex: number;
@@ -29,14 +29,14 @@ export interface Revision {
 }
 
 interface TrueVersion {
-  /** From this log index on. */
+  /** The log index at which this version took effect. */
   readonly from: number;
-  /** Until the next version; `Infinity` for the last one. */
+  /** The index of the next version, or `Infinity` for the latest one. */
   readonly until: number;
   readonly text: string;
 }
 
-/** What services had to see: by key and version, with the values that the secrets had then. */
+/** The content that services should see for each key and version, with secrets resolved as of that version. */
 export class Truth {
   readonly #versions = new Map<string, TrueVersion>();
 
@@ -57,7 +57,10 @@ export class Truth {
       }
   }
 
-  /** Everything that was seen and never was: mixes of a config and a secret, or of configs, and steps back. */
+  /**
+   * Returns all violations: a config with the wrong secret value, configs that never coexisted, and versions that go
+   * back in time.
+   */
   faultsIn(seen: readonly Seen[]): readonly string[] {
     const newest = new Map<string, number>();
     return seen.flatMap(({ by, configs }) => {
@@ -67,7 +70,7 @@ export class Truth {
         const wanted = this.#versions.get(`${key} ${version}`);
         const text = canonicalText(content);
         if (wanted?.text !== text)
-          faults.push(`${by}: ${key} ${version} was ${wanted?.text ?? 'never there'}, not ${text}`);
+          faults.push(`${by}: ${key} ${version} was ${wanted?.text ?? 'never written'}, not ${text}`);
         from = Math.max(from, wanted?.from ?? 0);
         until = Math.min(until, wanted?.until ?? Infinity);
         const before = newest.get(`${by} ${key}`) ?? 0;
@@ -75,7 +78,7 @@ export class Truth {
         newest.set(`${by} ${key}`, version);
       }
       if (from >= until)
-        faults.push(`${by}: never there together: ${configs.map((each) => `${each.key} ${each.version}`).join()}`);
+        faults.push(`${by}: never existed together: ${configs.map((each) => `${each.key} ${each.version}`).join()}`);
       return faults;
     });
   }

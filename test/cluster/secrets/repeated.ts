@@ -1,9 +1,9 @@
 import { setTimeout as wait } from 'node:timers/promises';
 
-/** Takes a step again and again, until it is stopped or one fails. */
+/** Runs a step repeatedly, until it is stopped or a step fails. */
 export class Repeated {
   readonly failures: string[] = [];
-  /** How often it was done. */
+  /** The number of completed steps. */
   count = 0;
   #isStopped = false;
   #running: Promise<void> = Promise.resolve();
@@ -22,7 +22,7 @@ export class Repeated {
     this.#running = this.#run();
   }
 
-  /** Resolves when the present step is done. */
+  /** Resolves when the current step has finished. */
   async stop(): Promise<void> {
     this.#isStopped = true;
     await this.#running;

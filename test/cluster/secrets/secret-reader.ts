@@ -7,16 +7,16 @@ import { patienceMs } from '../patience';
 import type { Seen, SeenConfig } from './pairs';
 import { Repeated } from './repeated';
 
-/** The ways in which a service can read. */
+/** The ways in which a service can read configs. */
 export const waysToRead = ['one', 'local', 'some', 'all', 'wait', 'stream'] as const;
 export type WayToRead = (typeof waysToRead)[number];
 
 const retryMs = 25;
 
-/** A service that reads the configs of a project in one way, from one node after the other. */
+/** A service that reads a project's configs in one mode, cycling through the nodes. */
 export class SecretReader {
   readonly seen: Seen[] = [];
-  /** The longest time without an answer. */
+  /** The longest wait for a response. */
   slowestMs = 0;
   readonly #running: Repeated;
   readonly #by: string;
@@ -49,7 +49,7 @@ export class SecretReader {
     await stopped;
   }
 
-  /** Waits for something that it sees after this call. */
+  /** Waits for the next observation. */
   async next(): Promise<void> {
     const { length } = this.seen;
     const hasSeenMore = (): boolean => {
@@ -75,7 +75,7 @@ export class SecretReader {
   async #read(): Promise<void> {
     const { status, body, headers } = await this.#answer(`/v1/read/${this.apiKey}${this.#question}`);
     this.#index = Math.max(this.#index, Number(headers['x-config-index'] ?? 0));
-    // Nothing has changed while it waited.
+    // The long poll timed out without a change.
     if (status === 304) return;
     const configs = (body['items'] ?? [body]) as readonly SeenConfig[];
     this.seen.push({ by: this.#by, configs });
@@ -95,7 +95,7 @@ export class SecretReader {
     }
   }
 
-  /** Follows one node until its stream ends. */
+  /** Watches one node until its stream ends. */
   async #follow(): Promise<void> {
     const options = { headers: { 'X-API-Key': this.apiKey }, lastEventId: String(this.#index) };
     const stream = await EventStream.open(`${this.#nextUrl()}/v1/watch`, options).catch(() => undefined);
@@ -108,7 +108,7 @@ export class SecretReader {
       this.seen.push({ by: this.#by, configs: configs as readonly SeenConfig[] });
     }
     if (stream.status === 200) this.#index = Number(stream.lastEventId ?? this.#index);
-    else if (stream.status !== 503) throw new Error(`answered ${stream.status}`);
+    else if (stream.status !== 503) throw new Error(`unexpected status ${stream.status}`);
   }
 
   #nextUrl(): string {

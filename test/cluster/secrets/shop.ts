@@ -15,7 +15,7 @@ interface Place {
   readonly apiKey: string;
 }
 
-/** A project and an environment of it, whose configs and secrets change all the time. */
+/** A project and one environment whose configs and secrets change continuously. */
 export class Shop {
   readonly #puts = new Map<string, Put[]>();
   readonly #writers: readonly Repeated[];
@@ -53,13 +53,13 @@ export class Shop {
     for (const writer of this.#writers) writer.start();
   }
 
-  /** Resolves with what went wrong. */
+  /** Stops the writers and returns their failures. */
   async stop(): Promise<readonly string[]> {
     await Promise.all(this.#writers.map((writer) => writer.stop()));
     return this.#writers.flatMap(({ failures }) => failures);
   }
 
-  /** How often the least busy writer has written. */
+  /** The number of writes made by the slowest writer. */
   get leastWritten(): number {
     return Math.min(...this.#writers.map(({ count }) => count));
   }
@@ -70,7 +70,7 @@ export class Shop {
     );
   }
 
-  /** What these services saw and never was. */
+  /** Checks the services' observations against the actual history. */
   async faultsIn(seen: readonly Seen[]): Promise<readonly string[]> {
     const faults: string[] = [];
     for (const place of this.places) {
@@ -89,7 +89,7 @@ export class Shop {
     this.#puts.set(id, [...(this.#puts.get(id) ?? []), { name, value, index: Number(modIndex) }]);
   }
 
-  /** The version that it knows stays good while only secrets change. */
+  /** The expected version stays valid while only secrets change. */
   async #change({ id }: Place, key: string): Promise<void> {
     const body = { content: { n: ++this.#written, ...references }, expectedVersion: this.#versions.get(key) };
     const { version } = await this.admin.do('PUT', `/v1/projects/${id}/configs/${key}`, body);
@@ -98,7 +98,7 @@ export class Shop {
 
   async #promote({ id }: Place): Promise<void> {
     await this.admin.do('POST', `/v1/projects/${id}/promotions`, {}).catch((error: unknown) => {
-      // The configs have changed since the promotion was planned: the next one brings them.
+      // The configs changed after the promotion was planned. The next promotion picks them up.
       if (!/: 409 /.test(String(error))) throw error;
     });
   }

@@ -1,10 +1,10 @@
-/** The built server, with a clock that is ahead by the milliseconds in the file `CLOCK_AHEAD_FILE`. */
+/** Starts the built server with its clock advanced by the number of milliseconds in the file `CLOCK_AHEAD_FILE`. */
 const { readFileSync } = require('node:fs');
 const { join } = require('node:path');
 
 const realNow = Date.now;
 let aheadMs = 0;
-// The file is empty for a moment while it is written.
+// The file is briefly empty while it is being written.
 const read = () => (aheadMs = Math.max(aheadMs, Number(readFileSync(process.env.CLOCK_AHEAD_FILE, 'utf8'))));
 read();
 setInterval(read, 100).unref();

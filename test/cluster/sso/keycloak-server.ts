@@ -63,7 +63,7 @@ export class KeycloakServer {
     rmSync(this.directory, { recursive: true, force: true, maxRetries: 5 });
   }
 
-  /** Creates the user from its entry in `accounts`. Its email address is unverified, as Keycloak's default is. */
+  /** Creates the user from its entry in `accounts`. The email address is unverified, which is Keycloak's default. */
   async save(login: string): Promise<void> {
     const { email, groups } = this.accounts.get(login) ?? {};
     const credentials = [{ type: 'password', value: 'any' }];

@@ -16,7 +16,7 @@ describeUnless(withoutTools('java', 'mvn'), 'SSO with a real Keycloak', () => {
     return user;
   }
 
-  it('ends all access of deleted and disabled users within 20 minutes, and takes nothing from a user who stays', async () => {
+  it('revokes all access of deleted and disabled users within 20 minutes, without affecting other users', async () => {
     const [deleted, disabled, stayer] = [await anAdmin(), await anAdmin(), await anAdmin()];
     await sso.provider.remove(deleted.login);
     await sso.provider.disable(disabled.login);
@@ -26,7 +26,7 @@ describeUnless(withoutTools('java', 'mvn'), 'SSO with a real Keycloak', () => {
     expect([await sso.accessOf(stayer), await sso.isAdmin(stayer)]).toEqual([fullAccess, true]);
   });
 
-  it('removes the roles of the last group within 20 minutes, or at the next sign-in', async () => {
+  it("removes the roles of a user's last group within 20 minutes, or at the next sign-in", async () => {
     const [idle, active] = [await anAdmin(), await anAdmin()];
     for (const { login } of [idle, active]) await sso.provider.leaveGroups(login);
     await sso.company.loginOf(active.login);

@@ -18,7 +18,8 @@ const engines: readonly [string, Run][] = [
   ['CONSENSUS=database', (options, work) => withReplicas(work, options)],
 ];
 
-// Dex rotates refresh tokens and never says `invalid_grant`, so both the token and the grace period must survive.
+// Dex rotates refresh tokens and never returns `invalid_grant`, so both the token and the grace period must survive a
+// leader change.
 it.each(engines)('with %s, a new leader continues the SSO checks where the old one stopped', async (_engine, run) => {
   const company = await CompanyAccounts.with(() => MockProvider.start(providerProfiles.dex));
   const directory = temporaryDirectory();

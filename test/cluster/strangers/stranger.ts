@@ -12,7 +12,7 @@ export function header(type: number, length: number): Buffer {
   return bytes;
 }
 
-/** A client that can connect, but does not know the secret. */
+/** A client that can connect to the peer port but does not know the cluster secret. */
 export class Stranger {
   isGone = false;
   readonly #socket: Socket;
@@ -33,7 +33,7 @@ export class Stranger {
   }
 }
 
-/** Sends one request to a node with the real transport, without being a member. */
+/** Sends one request to a node over the real transport, without being part of its cluster. */
 export async function dialAs(
   { secret, clusterId }: { readonly secret: string; readonly clusterId: string | null },
   address: string,

@@ -6,9 +6,9 @@ import { aWorld } from '../../support/world';
 const console = 'https://console.example.com';
 
 describe.each([
-  ['with a list of origins', { CORS_ORIGINS: `${console},https://other.example.com` }, console],
-  ['without one', {}, undefined],
-])('a browser with a script of another origin, %s', (_what, variables, allowed) => {
+  ['with CORS_ORIGINS', { CORS_ORIGINS: `${console},https://other.example.com` }, console],
+  ['without CORS_ORIGINS', {}, undefined],
+])('cross-origin requests %s', (_what, variables, allowed) => {
   let world: World;
   beforeAll(async () => {
     world = await aWorld(variables);
@@ -25,7 +25,7 @@ describe.each([
   const granted = ({ headers }: { readonly headers: Readonly<Record<string, string>> }) =>
     headers['access-control-allow-origin'];
 
-  it('is let in from an origin that is listed, and told so', async () => {
+  it('allow a listed origin', async () => {
     expect(granted(await readFrom(console))).toBe(allowed);
     const answer = await preflight(console);
     expect(granted(answer)).toBe(allowed);
@@ -33,25 +33,25 @@ describe.each([
   });
 
   it.each(['https://evil.example.com', `${console}.evil.example.com`, 'http://console.example.com', 'null'])(
-    'is not let in from %s',
+    'do not allow %s',
     async (origin) => {
       for (const answer of [await readFrom(origin), await preflight(origin)]) expect(granted(answer)).toBeUndefined();
     },
   );
 
-  it('is told which setting lets it in, where none does', async () => {
+  it('point to CORS_ORIGINS if it is not set', async () => {
     const { status, text } = await preflight(console);
     expect([status, text.includes('CORS_ORIGINS')]).toEqual(allowed === undefined ? [405, true] : [204, false]);
   });
 
-  it('has nothing that the browser would send by itself, and an Origin lets nobody in', async () => {
+  it('use no cookies, and are not authenticated by Origin', async () => {
     const { headers } = await readFrom(console);
     expect(headers['access-control-allow-credentials']).toBeUndefined();
     expect(headers['set-cookie']).toBeUndefined();
     problemIn(await world.http('get', '/v1/projects').set('Origin', console), 401, 'unauthenticated');
   });
 
-  it('and a parameter twice is refused, whoever asks', async () => {
+  it('are rejected if a query parameter is repeated', async () => {
     const answer = await world.asAdmin('get', '/v1/projects?limit=1&limit=2');
     expect(problemIn(answer, 400, 'validation-failed').errors).toMatchObject([{ parameter: 'limit' }]);
   });

@@ -44,7 +44,7 @@ async function call(actor: Actor, { method, path }: Operation, row: Row): Promis
   };
 }
 
-/** On a busy machine a node may be unready for a moment. */
+/** On a busy machine the node may briefly be unready. */
 const whenReady = (send: () => Promise<Response>): Promise<Response> =>
   eventually('the node is ready', async () => {
     const answer = await send();
@@ -68,7 +68,7 @@ function requireVerdict(answer: Response, verdict: Verdict, success: number): vo
     case 'token-expired':
       return void problemIn(answer, 401, verdict);
     default:
-      throw new Error(`no such verdict: ${verdict satisfies never}`);
+      throw new Error(`unknown verdict: ${verdict satisfies never}`);
   }
 }
 
@@ -78,18 +78,18 @@ it('has a row for every operation', () => {
 });
 
 describe.each(Object.keys(rows))('%s', (name) => {
-  it.each(actorNames)('for: %s', async (actor) => {
+  it.each(actorNames)('as %s', async (actor) => {
     const row = rows[name];
     const operation = operations.find(({ operationId }) => operationId === name.split(' ')[0]);
-    if (!row || !operation) throw new Error(`openapi.yaml knows no operation ${name}`);
+    if (!row || !operation) throw new Error(`openapi.yaml has no operation ${name}`);
     const send = await call(actor, operation, row);
     const { auditHead } = world.app.get(ConsensusService);
     const answer = await (name === 'getReadiness' ? whenReady(send) : send());
     requireVerdict(answer, row.rule[actor], row.success ?? operation.success);
-    // What a token was needed for is kept by no cache and no browser.
+    // Authenticated responses must not be cached.
     if (answer.status < 300 && row.rule.nobody !== 'allowed')
       expect(answer.headers['cache-control']).toMatch(/^(private, )?no-store$/);
-    // What is refused reaches no log. What the leader notes of webhooks meanwhile has no audit record.
+    // A rejected request is never written to the log. Webhook progress recorded in the meantime has no audit record.
     if (row.rule[actor] !== 'allowed') expect(world.app.get(ConsensusService).auditHead).toEqual(auditHead);
   });
 });

@@ -15,8 +15,8 @@ const times = <T>(count: number, what: () => PromiseLike<T>): Promise<T[]> =>
   Promise.all(Array.from({ length: count }, () => what()));
 const statuses = (answers: readonly { status: number }[]): number[] => answers.map(({ status }) => status).sort();
 
-describe('the limit of requests', () => {
-  it('is one of each API key', async () => {
+describe('rate limits', () => {
+  it('apply per API key', async () => {
     const [project, other] = [await world.aProject(), await world.aProject()];
     const read = (apiKey: string) => world.http('get', '/v1/read').set('X-API-Key', apiKey);
     const answers = await times(requestsOfKey + 1, () => read(project.apiKey));
@@ -25,7 +25,7 @@ describe('the limit of requests', () => {
     await read(other.apiKey).expect(200);
   });
 
-  it('is one of each user', async () => {
+  it('apply per user', async () => {
     const [ada, bob] = [await world.aUser(), await world.aUser()];
     const answers = await times(requestsOfUser + 2, () => world.as(ada, 'get', '/v1/auth/me'));
     expect(statuses(answers)).toEqual([...Array<number>(requestsOfUser).fill(200), 429, 429]);
@@ -36,7 +36,7 @@ describe('the limit of requests', () => {
   });
 });
 
-describe('the limit of requests from an address', () => {
+describe('the rate limit per IP address', () => {
   const requests = 30;
   let limited: World;
   let apiKey: string;
@@ -52,10 +52,10 @@ describe('the limit of requests from an address', () => {
 
   it.each([
     ['without credentials', '192.0.2.1', '/problems'],
-    ['of what is not there', '192.0.2.2', '/v1/nowhere'],
-    ['of reads that are answered before the routes', '192.0.2.3', '/v1/read/{apiKey}/app'],
-    ['of all addresses of one IPv6 network', '2001:db8::1', '/problems'],
-  ])('counts those %s', async (_what, address, template) => {
+    ['for unknown routes', '192.0.2.2', '/v1/nowhere'],
+    ['on the fast read path', '192.0.2.3', '/v1/read/{apiKey}/app'],
+    ['from a whole IPv6 network together', '2001:db8::1', '/problems'],
+  ])('counts requests %s', async (_what, address, template) => {
     const path = template.replace('{apiKey}', apiKey);
     const answers = await times(requests + 2, () => from(address, path));
     expect(answers.filter(({ status }) => status === 429)).toHaveLength(2);
@@ -72,8 +72,8 @@ describe('the limit of requests from an address', () => {
   });
 });
 
-describe('guessing', () => {
-  it('of API keys is limited for the address, and good keys go on working', async () => {
+describe('guessing API keys', () => {
+  it('is rate limited per address, while valid keys keep working', async () => {
     const { apiKey } = await world.aProject();
     const guesses = await times(110, () => world.http('get', '/v1/read/app').set('X-API-Key', 'cfg_guess'));
     expect(new Set(statuses(guesses))).toEqual(new Set([401, 429]));

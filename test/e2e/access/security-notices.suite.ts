@@ -16,8 +16,8 @@ afterAll(async () => {
 const change = (by: Session, { userId }: Session, body: object) =>
   world.as(by, 'patch', `/v1/users/${userId}`).send(body);
 
-describe('a user is told', () => {
-  it('of a new password, whoever set it, and not of the password', async () => {
+describe('a security notice', () => {
+  it('is sent for a password change by anyone, and does not contain the password', async () => {
     const user = await world.aUser();
     await change(user, user, { password: 'nine purple lanterns', currentPassword: user.password }).expect(200);
     await change(world.admin, user, { password: 'ten purple lanterns' }).expect(200);
@@ -29,13 +29,13 @@ describe('a user is told', () => {
     expect(JSON.stringify(mailer.told)).not.toMatch(/lanterns|\$2/);
   });
 
-  it('of a new e-mail address, at the old one', async () => {
+  it('is sent to the old address after an email change', async () => {
     const user = await world.aUser();
     await change(user, user, { email: `${unique('moved')}@example.com` }).expect(200);
     expect(await mailer.heard(user.userId, 1)).toMatchObject([{ kind: 'email-changed', email: user.email }]);
   });
 
-  it('of a refresh token that was used twice', async () => {
+  it('is sent when a refresh token is reused', async () => {
     const user = await world.aUser();
     const refresh = () => world.http('post', '/v1/auth/refresh').send({ refreshToken: user.refreshToken });
     await refresh().expect(200);
@@ -43,7 +43,7 @@ describe('a user is told', () => {
     expect(await mailer.heard(user.userId, 1)).toMatchObject([{ kind: 'refresh-token-reused', actorId: null }]);
   });
 
-  it('once, when the request is repeated, and of nothing when nothing of the login changed', async () => {
+  it('is sent once for a retried request, and not at all if no credential changed', async () => {
     const user = await world.aUser();
     const set = () =>
       change(world.admin, user, { password: 'nine purple lanterns' }).set('Idempotency-Key', user.userId);
@@ -52,16 +52,16 @@ describe('a user is told', () => {
     await set().expect(200);
     await change(world.admin, user, { email: `${unique('last')}@example.com` }).expect(200);
     const kinds = (await mailer.heard(user.userId, 2)).map(({ kind }) => kind);
-    // Each is sent by itself, and the second may be there first.
+    // Notices are sent independently, so they may arrive in any order.
     expect(kinds.sort()).toEqual(['email-changed', 'password-changed']);
   });
 });
 
-it('a change waits for no notice, and the notice is sent when it can be', async () => {
+it('a change does not wait for its notice, which is retried until it is delivered', async () => {
   const user = await world.aUser();
   mailer.isWilling = false;
   await change(world.admin, user, { password: 'nine purple lanterns' }).expect(200);
-  await eventually('it was tried', () => Promise.resolve(mailer.refusals > 1 || undefined));
+  await eventually('the notice has been retried', () => Promise.resolve(mailer.refusals > 1 || undefined));
   expect(mailer.about(user.userId)).toEqual([]);
   mailer.isWilling = true;
   await mailer.heard(user.userId, 1);

@@ -7,7 +7,7 @@ import { queryOnce } from '../../support/postgres-directory';
 import type { World } from '../../support/world';
 import { adminEmail, adminPassword, aWorld, unique } from '../../support/world';
 
-describe('a login', () => {
+describe('a session', () => {
   let world: World;
   beforeAll(async () => {
     world = await aWorld({ REFRESH_TOKEN_TTL: '2h', ACCESS_TOKEN_TTL: '1h' });
@@ -18,7 +18,7 @@ describe('a login', () => {
   const login = async () =>
     (await post('/v1/auth/login', { email: adminEmail, password: adminPassword }).expect(200)).body;
 
-  it('gives tokens that no cache keeps, and a user without a hash', async () => {
+  it('starts with uncacheable tokens and a user without a password hash', async () => {
     const answer = await post('/v1/auth/login', { email: adminEmail, password: adminPassword }).expect(200);
     expect(answer.headers).toMatchObject({ 'cache-control': 'no-store', 'x-config-index': expect.any(String) });
     expect(answer.body).toMatchObject({
@@ -30,7 +30,7 @@ describe('a login', () => {
     await world.as(answer.body, 'get', '/v1/auth/me').expect(200);
   });
 
-  it('refuses what is no login', async () => {
+  it('is not created for an invalid login request', async () => {
     await post('/v1/auth/login', { email: adminEmail }).expect(400);
     await post('/v1/auth/login', { email: adminEmail, password: 'x', more: 1 }).expect(400);
     const wrong = await post('/v1/auth/login', { email: adminEmail, password: 'x' }).expect(401);
@@ -38,7 +38,7 @@ describe('a login', () => {
     await login();
   });
 
-  it('is renewed token by token and ends when one comes twice', async () => {
+  it('rotates refresh tokens, and ends when one is reused', async () => {
     const { refreshToken: first } = await login();
     const { refreshToken: second } = (await post('/v1/auth/refresh', { refreshToken: first }).expect(200)).body;
     const reused = await post('/v1/auth/refresh', { refreshToken: first }).expect(401);
@@ -46,17 +46,17 @@ describe('a login', () => {
     expect((await post('/v1/auth/refresh', { refreshToken: second }).expect(401)).body.code).toBe('unauthenticated');
   });
 
-  it('ends with a logout, which needs no access token and may be repeated', async () => {
+  it('ends on logout, which needs no access token and is idempotent', async () => {
     const { refreshToken } = await login();
     await post('/v1/auth/logout', { refreshToken }).expect(204);
     await post('/v1/auth/logout', { refreshToken }).expect(204);
     await post('/v1/auth/refresh', { refreshToken }).expect(401);
   });
 
-  it('closes an account after too many failures and says for how long', async () => {
+  it('is blocked after too many failed logins, with a Retry-After', async () => {
     const attempt = () => post('/v1/auth/login', { email: 'nobody@example.com', password: 'x' });
     const answers: Response[] = [];
-    // One after the other: a busy machine checks few passwords in the time of one request.
+    // Send sequentially, because a busy machine can check only a few passwords within one request timeout.
     for (let n = 0; n < 12; n += 1) answers.push(await attempt());
     const blocked = answers.filter(({ status }) => status === 429);
     expect(answers.map(({ status }) => status)).toEqual([...Array<number>(10).fill(401), 429, 429]);
@@ -65,14 +65,14 @@ describe('a login', () => {
   });
 });
 
-describe('a login for two seconds', () => {
+describe('a two-second session', () => {
   let world: World;
   beforeAll(async () => {
     world = await aWorld({ REFRESH_TOKEN_TTL: '2s', ACCESS_TOKEN_TTL: '1s' });
   });
   afterAll(() => world.close());
 
-  it('runs out, and is purged by a command', async () => {
+  it('expires and is purged by a command', async () => {
     const { accessToken, refreshToken } = await world.logIn(adminEmail, adminPassword);
     await wait(2_100);
     const expired = await world.as({ accessToken }, 'get', '/v1/auth/me').expect(401);
@@ -90,7 +90,7 @@ describe('a project', () => {
   let world: World;
   beforeAll(async () => void (world = await sharedWorld()));
 
-  it('lives: created, joined, changed, its key replaced, deleted', async () => {
+  it('can be created, given members, updated, have its API key rotated, and be deleted', async () => {
     const name = unique('shop');
     const created = await world
       .asAdmin('post', '/v1/projects')
@@ -141,7 +141,7 @@ describe('a project', () => {
     await read(apiKey).expect(200);
     await read(first.body.apiKey).expect(200);
     const second = await regenerate({ gracePeriodSeconds: 1 }).expect(200);
-    await eventually('the old key ends', async () => (await read(first.body.apiKey)).status === 401);
+    await eventually('the old key has expired', async () => (await read(first.body.apiKey)).status === 401);
     const { now } = world.app.get(ConsensusService);
     expect(now).toBeGreaterThanOrEqual(Date.parse(second.body.previousKeyExpiresAt));
     const { body } = await regenerate().expect(200);
@@ -151,7 +151,7 @@ describe('a project', () => {
     await world.http('get', '/v1/read').set('X-API-Key', body.apiKey).expect(401);
   });
 
-  it('shows its key once, however often the request is repeated', async () => {
+  it('returns its API key only once, even if the request is retried', async () => {
     const name = unique('once');
     const create = () => world.asAdmin('post', '/v1/projects').set('Idempotency-Key', name).send({ name });
     const { apiKey, ...shown } = (await create().expect(201)).body;
@@ -163,9 +163,9 @@ describe('a project', () => {
     ['{}', {}],
     ['a blank name', { name: ' \t' }],
     ['a long name', { name: 'x'.repeat(201) }],
-    ['a name that is no text', { name: 7 }],
-    ['an unknown member', { name: 'x', apiKey: 'cfg_' }],
-  ])('is not made of %s', async (_what, body) => {
+    ['a name that is not a string', { name: 7 }],
+    ['an unknown field', { name: 'x', apiKey: 'cfg_' }],
+  ])('cannot be created with %s', async (_what, body) => {
     await world.asAdmin('post', '/v1/projects').send(body).expect(400);
   });
 
@@ -175,7 +175,7 @@ describe('a project', () => {
     { gracePeriodSeconds: 1.5 },
     { gracePeriodSeconds: null },
     { more: 1 },
-  ])('does not replace its key with %j', async (body) => {
+  ])('does not rotate its API key with %j', async (body) => {
     const { id } = await world.aProject();
     await world.asAdmin('post', `/v1/projects/${id}/api-key/regenerate`).send(body).expect(400);
   });

@@ -18,14 +18,14 @@ describe('a password', () => {
     world.asAdmin('post', '/v1/users').send({ email: `${unique('user')}@example.com`, password });
 
   it.each(['eleven char', 'qwertyuiop123', 'Password-2026', 'Config-Guardian-1', 'user.example.com'])(
-    'is refused when it is %j',
+    'is rejected if it is %j',
     async (password) => {
       const { errors } = problemIn(await create(password), 400, 'validation-failed');
       expect(errors).toMatchObject([{ pointer: '/password' }]);
     },
   );
 
-  it('of 128 characters of any kind is taken, one more is not', async () => {
+  it('can have up to 128 characters of any kind', async () => {
     const taken = `ねこ 🐈 ${'x'.repeat(128 - 5)}`;
     const { email } = (await create(taken).expect(201)).body as { email: string };
     await world.logIn(email, taken);
@@ -37,7 +37,7 @@ describe('a password', () => {
     problemIn(await create(`${taken}x`), 400, 'validation-failed');
   });
 
-  it('is changed by who knows the old one, to one that the rules allow, and ends every login at once', async () => {
+  it('can be changed only with the current password and to a strong one, which ends all sessions immediately', async () => {
     const user = await world.aUser();
     const elsewhere = await world.logIn(user.email, user.password);
     const change = (body: object) => world.as(user, 'patch', `/v1/users/${user.userId}`).send(body);
@@ -51,7 +51,7 @@ describe('a password', () => {
   });
 });
 
-it('an e-mail address is changed by who knows the password', async () => {
+it('changing an email address requires the password', async () => {
   const user = await world.aUser();
   const change = (body: object) => world.as(user, 'patch', `/v1/users/${user.userId}`).send(body);
   const email = `${unique('changed')}@example.com`;
@@ -64,7 +64,7 @@ it('an e-mail address is changed by who knows the password', async () => {
 });
 
 describe('an access token', () => {
-  it('ends with its login, wherever the state is read from', async () => {
+  it('is revoked with its session, at every consistency level', async () => {
     const user = await world.aUser();
     await me(user).expect(200);
     await world.http('post', '/v1/auth/logout').send({ refreshToken: user.refreshToken }).expect(204);
@@ -73,7 +73,7 @@ describe('an access token', () => {
     problemIn(await world.as(user, 'post', '/v1/schemas/x/validate').send({ content: 1 }), 401, 'unauthenticated');
   });
 
-  it('ends with its login when a refresh token was stolen', async () => {
+  it('is revoked with its session when a refresh token is reused', async () => {
     const user = await world.aUser();
     const refresh = () => world.http('post', '/v1/auth/refresh').send({ refreshToken: user.refreshToken });
     const { accessToken } = (await refresh().expect(200)).body as { accessToken: string };
@@ -83,7 +83,7 @@ describe('an access token', () => {
   });
 });
 
-it('a token for programs stands in for a login, and outlives it', async () => {
+it('an API token needs no session, and survives a logout', async () => {
   const user = await world.aUser();
   const wanted = { name: 'ci' };
   const { body } = await world.as(user, 'post', `/v1/users/${user.userId}/tokens`).send(wanted).expect(201);
@@ -93,8 +93,8 @@ it('a token for programs stands in for a login, and outlives it', async () => {
   await world.as({ accessToken: body.token }, 'get', '/v1/projects?consistency=local').expect(200);
 });
 
-describe('the logins of a user', () => {
-  it('are shown to their user, page by page, without a token in them', async () => {
+describe("a user's sessions", () => {
+  it('are listed in pages, without tokens', async () => {
     const user = await world.aUser();
     await world.logIn(user.email, user.password);
     const { body } = await world.as(user, 'get', '/v1/auth/sessions?limit=1').expect(200);
@@ -106,7 +106,7 @@ describe('the logins of a user', () => {
     for (const session of both) expect(Object.keys(session)).toEqual(['id', 'isCurrent', 'createdAt', 'expiresAt']);
   });
 
-  it('are ended one by one or all, with the password once more', async () => {
+  it('can be ended individually or all at once, with the password', async () => {
     const user = await world.aUser();
     const [second, third] = [
       await world.logIn(user.email, user.password),
@@ -124,7 +124,7 @@ describe('the logins of a user', () => {
     for (const session of [user, third]) problemIn(await me(session), 401, 'unauthenticated');
   });
 
-  it('are not ended by somebody else', async () => {
+  it('cannot be ended by another user', async () => {
     const [user, other] = [await world.aUser(), await world.aUser()];
     const [own] = await sessions(user);
     await end(other, { sessionId: own?.id, currentPassword: other.password }).expect(204);
@@ -132,7 +132,7 @@ describe('the logins of a user', () => {
   });
 });
 
-it('tells in the audit records who changed what about a login, and nothing else', async () => {
+it('records ended sessions in the audit log, without passwords', async () => {
   const { accessToken } = await world.logIn(adminEmail, adminPassword);
   const { body } = await world.as({ accessToken }, 'get', '/v1/audit?command=session.end@1').expect(200);
   expect(body.items.length).toBeGreaterThan(0);

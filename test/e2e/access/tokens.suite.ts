@@ -29,8 +29,8 @@ async function aProgram(limits: object = {}, user = ada): Promise<Program> {
   return { id: body.id, name: body.name, accessToken: body.token };
 }
 
-describe('a token for programs', () => {
-  it('is shown once, and listed with the day on which it was last used', async () => {
+describe('an API token', () => {
+  it('is returned only once, and is listed with its last-used date', async () => {
     const createToken = () =>
       world.as(ada, 'post', tokensOfAda).set('Idempotency-Key', 'once').send({ name: 'ci', expiresInDays: 1 });
     const { body, headers } = await createToken().expect(201);
@@ -42,7 +42,7 @@ describe('a token for programs', () => {
     const today = () => new Date(world.app.get(ConsensusService).now).toISOString().slice(0, 10);
     const before = today();
     await world.as({ accessToken: token }, 'get', '/v1/projects').expect(200);
-    await eventually('its use is noted', async () => {
+    await eventually('its use is recorded', async () => {
       const list = await world.as(ada, 'get', tokensOfAda).expect(200);
       expect(list.text).not.toContain(token);
       const listed = list.body.items.find(({ id }: { id: string }) => id === body.id);
@@ -50,7 +50,7 @@ describe('a token for programs', () => {
     });
   });
 
-  it('changes a config in the name of its user, and the audit trail names it', async () => {
+  it('changes a config on behalf of its owner, and is named in the audit log', async () => {
     const program = await aProgram({ projectId: shop.id, role: 'editor' });
     const { key } = await world.aConfig(shop, schema);
     const put = (expectedVersion: number) =>
@@ -64,7 +64,7 @@ describe('a token for programs', () => {
     problemIn(await world.as(program, 'delete', `/v1/projects/${shop.id}/configs/${key}`), 403, 'forbidden');
   });
 
-  it('shows what it leaves of the rights of its user', async () => {
+  it('reports its restricted permissions', async () => {
     const other = await world.aProject();
     await world.asAdmin('post', `/v1/projects/${other.id}/roles`).send({ userId: ada.userId, role: 'viewer' });
     const program = await aProgram({ projectId: shop.id, role: 'editor' });
@@ -81,7 +81,7 @@ describe('a token for programs', () => {
     const wanted = { name: unique('environment') };
     const made = await world.as(admin, 'post', `/v1/projects/${shop.id}/environments`).send(wanted).expect(201);
     expect(made.body).toMatchObject({ parentId: shop.id, myRole: 'admin' });
-    // Of a system administrator too, and with the changesets of others.
+    // The restriction also applies to a system administrator's token, and to other projects' changesets.
     const ofAdmin = await aProgram({ projectId: shop.id }, world.admin);
     expect((await of('/v1/projects?include=environments', ofAdmin)).items).toHaveLength(2);
     const item = { projectId: other.id, key: unique('config'), operation: 'create', schemaId: schema.id };
@@ -91,7 +91,7 @@ describe('a token for programs', () => {
     problemIn(await world.as(ofAdmin, 'post', '/v1/changesets').send(changeset), 404, 'project-not-found');
   });
 
-  it('does not repeat what its user did with the same Idempotency-Key', async () => {
+  it('does not share Idempotency-Keys with its owner', async () => {
     const program = await aProgram();
     const create = (who: Pick<Session, 'accessToken'>, content: object) =>
       world
@@ -102,7 +102,7 @@ describe('a token for programs', () => {
     problemIn(await create(program, { port: 1 }), 409, 'key-taken');
   });
 
-  it('ends when it is revoked, and others do not find it', async () => {
+  it('stops working when revoked, and cannot be revoked by other users', async () => {
     const program = await aProgram();
     const revoke = (who: Session) => world.as(who, 'delete', `${tokensOfAda}/${program.id}`);
     problemIn(await revoke(await world.aUser()), 403, 'forbidden');
@@ -113,7 +113,7 @@ describe('a token for programs', () => {
     problemIn(await world.as(program, 'post', validate).send({ content: 1 }), 401, 'unauthenticated');
   });
 
-  it('expires, and the answer says so', async () => {
+  it('expires with an error that names it', async () => {
     const program = await aProgram({ expiresInDays: 1 });
     const consensus = world.app.get(ConsensusService);
     const now = jest.spyOn(consensus, 'now', 'get').mockReturnValue(consensus.now + 24 * 3_600_000);
@@ -134,12 +134,12 @@ describe('a token for programs', () => {
     [{ name: 'x', role: 'owner' }, '/role'],
     [{ name: 'x', projectId: 7 }, '/projectId'],
     [{ name: 'x', scopes: [] }, '/scopes'],
-  ])('is not made of %j', async (wanted, pointer) => {
+  ])('cannot be created with %j', async (wanted, pointer) => {
     const { errors } = problemIn(await world.as(ada, 'post', tokensOfAda).send(wanted), 400, 'validation-failed');
     expect(errors).toMatchObject([{ pointer }]);
   });
 
-  it('waits until every member of the cluster knows it', async () => {
+  it('is unavailable until all nodes support API tokens', async () => {
     const { state } = world.app.get(ConsensusService);
     const version = jest.spyOn(state, 'clusterVersion', 'get').mockReturnValue(1);
     try {

@@ -5,7 +5,7 @@ import type { Row } from './row';
 import { row } from './row';
 import * as may from './rules';
 
-/** One that has a role. */
+/** Creates a group that has a role in the project. */
 async function aGroup({ world, project }: Cast): Promise<string> {
   const group = unique('group');
   await world.asAdmin('post', `/v1/projects/${project.id}/group-roles`).send({ group, role: 'viewer' }).expect(201);
@@ -20,7 +20,7 @@ export const accounts: Readonly<Record<string, Row>> = {
   })),
   revokeGroupRole: row(may.projectAdmins, async (cast) => ({ query: `?group=${await aGroup(cast)}` }), 204),
   getPeople: row(may.anyUser, ({ viewer }) => ({ query: `?ids=${viewer.userId}` })),
-  // Whoever may do this with a token could get more than the token allows.
+  // Forbidden for API tokens, because the resulting session would have more permissions than the token.
   grantLogin: row(may.anyUser, () => ({ body: { code: aCode(), machine: 'laptop' } })),
   takeLogin: row(may.anybody, () => ({ body: {} }), 400),
 };

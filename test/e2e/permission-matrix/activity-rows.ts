@@ -3,7 +3,7 @@ import type { Row } from './row';
 import { row } from './row';
 import * as may from './rules';
 
-/** What looks back at changes, and proposes others without making them. */
+/** Operations that read the history or propose changes without applying them. */
 export const activity: Readonly<Record<string, Row>> = {
   compareConfigs: row(may.members, ({ project: { id } }) => ({ query: `?left=${id}&right=${id}` })),
   listActivity: row(may.anyUser),

@@ -5,7 +5,7 @@ import { unique } from '../../support/remote-world';
 
 export const actorNames = [
   'system admin',
-  'program of the system admin',
+  'system admin API token',
   'project admin',
   'editor',
   'viewer',
@@ -18,13 +18,13 @@ export type Actor = (typeof actorNames)[number];
 
 export const signingSecret = { kid: 'known', secret: 'a secret that the test knows as well as the node' };
 
-/** One project and somebody of each kind. */
+/** The fixtures of the matrix: one project and one caller of each kind. */
 export interface Cast {
   readonly world: RemoteWorld;
   readonly project: TestProject;
   readonly schema: TestSchema;
   readonly viewer: Session;
-  /** Comes and goes; acts never. */
+  /** A user whose role is granted and revoked by the tests, but who sends no requests. */
   readonly guest: Session;
   readonly tokens: Readonly<Record<Actor, string | null>>;
 }
@@ -39,7 +39,7 @@ export async function aCast(world: RemoteWorld): Promise<Cast> {
   await world.asAdmin('delete', `/v1/users/${deleted.userId}`).expect(204);
   const tokens = {
     'system admin': world.admin.accessToken,
-    'program of the system admin': await aProgramToken(world, world.admin),
+    'system admin API token': await aProgramToken(world, world.admin),
     'project admin': projectAdmin.accessToken,
     editor: editor.accessToken,
     viewer: viewer.accessToken,

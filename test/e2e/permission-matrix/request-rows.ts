@@ -5,7 +5,7 @@ import type { Call, Row } from './row';
 import { row } from './row';
 import * as may from './rules';
 
-/** Made for the first row that needs it: a project has few environments. */
+/** Creates a fixture lazily and only once, because a project can have only a few environments. */
 function once<T>(make: (cast: Cast) => Promise<T>): (cast: Cast) => Promise<T> {
   const made = new WeakMap<Cast, Promise<T>>();
   return (cast) => {
@@ -15,10 +15,10 @@ function once<T>(make: (cast: Cast) => Promise<T>): (cast: Cast) => Promise<T> {
   };
 }
 
-/** Asks for what the actors decide on. An administrator of the project, but none of them. */
+/** The author of the change requests that the actors review: a project administrator who is not one of the actors. */
 const anAuthor = once(({ world, project }): Promise<Session> => world.aMember(project, 'admin'));
 
-/** With the roles of the project: what protects that would be in the way of other rows. */
+/** An environment with the project's roles. Protecting the project itself would interfere with other rows. */
 const anEnvironment = once(async (cast): Promise<TestProject> => {
   await anAuthor(cast);
   const path = `/v1/projects/${cast.project.id}/environments`;
@@ -32,7 +32,7 @@ const anEnvironment = once(async (cast): Promise<TestProject> => {
 const protect = ({ world }: Cast, { id }: TestProject) =>
   world.asAdmin('put', `/v1/projects/${id}/protection`).send({ approvals: 1 }).expect(200);
 
-/** A change that waits until tomorrow. */
+/** A change scheduled for tomorrow. */
 async function aChange({ world, project, schema }: Cast): Promise<object> {
   const { key } = await world.aConfig(project, schema);
   const item = { projectId: project.id, key, operation: 'update', content: { port: 2 }, expectedVersion: 1 };
@@ -78,7 +78,7 @@ const inEnvironment = async (cast: Cast, body: object = {}): Promise<Call> => ({
   ...{ parameters: { projectId: (await anEnvironment(cast)).id }, body },
 });
 
-/** Whoever may make a change may ask for it, and decide on it if somebody else did. */
+/** A user who may make a change may also open a change request for it, and review one opened by someone else. */
 export const requestsOfPrograms: Readonly<Record<string, Row>> = {
   getProtection: row(may.members),
   listRequests: row(may.anyUser),

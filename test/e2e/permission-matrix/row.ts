@@ -1,7 +1,7 @@
 import type { Actor, Cast } from './actors';
 import type { Rule } from './rules';
 
-/** A request that succeeds for whoever may send it, made new for each of them. */
+/** A request that succeeds for any authorized caller. It is prepared again for each caller. */
 export interface Call {
   readonly parameters?: Readonly<Record<string, string | number>>;
   readonly query?: string;
@@ -11,7 +11,10 @@ export interface Call {
 export interface Row {
   readonly rule: Rule;
   readonly call: (cast: Cast, actor: Actor) => Call | Promise<Call>;
-  /** When it is not that of the OpenAPI document: a public route is asked for something that needs no preparation. */
+  /**
+   * The expected status, if it differs from the OpenAPI document's, for example because the row sends a request that
+   * needs no setup.
+   */
   readonly success?: number;
 }
 

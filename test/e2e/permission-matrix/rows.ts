@@ -16,7 +16,7 @@ async function aConfig({ world, project, schema }: Cast): Promise<{ key: string 
   return { key };
 }
 
-/** The guest holds a role, or none. */
+/** Grants or revokes the guest's role. */
 async function aRole({ world, project, guest }: Cast, isThere: boolean): Promise<void> {
   const path = `/v1/projects/${project.id}/roles`;
   if (isThere) await world.asAdmin('post', path).send({ userId: guest.userId, role: 'viewer' });
@@ -65,7 +65,7 @@ const users: Readonly<Record<string, Row>> = {
 
 const projects: Readonly<Record<string, Row>> = {
   listProjects: row(may.anyUser),
-  // Whoever is let in is told of the mistake: a stream would not end.
+  // An authorized caller gets a validation error, because a successful stream would never end.
   watchProject: row(may.members, () => ({ query: '?keys=,' }), 400),
   createProject: row(may.systemAdmin, () => ({ body: { name: unique('project') } })),
   getProject: row(may.members),
@@ -109,7 +109,7 @@ async function anEnvironment({ world, project }: Cast): Promise<{ readonly proje
   return { projectId: body.id };
 }
 
-/** With the roles of the project, and a config that came from there and was changed there since. */
+/** An environment with the project's roles and a config that is behind its base. */
 async function anOldConfig(cast: Cast): Promise<Call> {
   const { world, project } = cast;
   const [environment, { key }] = [await anEnvironment(cast), await aConfig(cast)];
@@ -189,7 +189,7 @@ const secrets: Readonly<Record<string, Row>> = {
   ),
 };
 
-/** Rights are those of each item: a change of the project by whoever may do the same alone. */
+/** Each item is authorized like the equivalent single change. */
 const changesets: Readonly<Record<string, Row>> = {
   listChangesets: row(may.anyUser),
   'listChangesets of a project': row(may.members, ({ project }) => ({ query: `?projectId=${project.id}` })),
@@ -239,7 +239,9 @@ const others: Readonly<Record<string, Row>> = {
   getMetrics: row(may.anybody),
 };
 
-/** A group of one can hardly be changed: what an administrator may try is refused for another reason. */
+/**
+ * A single-node cluster allows few membership changes, so an administrator's request is rejected for another reason.
+ */
 const cluster: Readonly<Record<string, Row>> = {
   getCluster: row(may.anyUser),
   getMirror: row(may.systemAdmin),
@@ -257,7 +259,7 @@ const cluster: Readonly<Record<string, Row>> = {
   restoreBackup: row(may.systemAdmin, undefined, 409),
 };
 
-/** Of all others, a program with a token may do nothing. */
+/** All other operations are forbidden for API tokens. */
 const openToPrograms: Readonly<Record<string, Row>> = {
   ...{ ...environments, ...schemas, ...configs, ...secrets, ...changesets, ...activity, ...requestsOfPrograms },
   ...pick(projects, 'listProjects', 'getProject', 'getProjectPermissions', 'listInstances', 'watchProject'),
@@ -268,7 +270,7 @@ function pick(from: Readonly<Record<string, Row>>, ...names: readonly string[]):
   return Object.fromEntries(names.map((name) => [name, from[name] as Row]));
 }
 
-/** By operationId; a second row of an operation says what is different about it. */
+/** Keyed by operationId. Additional rows for an operation have a suffix that describes the variant. */
 export const rows: Readonly<Record<string, Row>> = {
   ...{ ...users, ...tokens, ...projects, ...accounts, ...webhooks, ...requests, ...cluster, ...others },
   ...Object.fromEntries(

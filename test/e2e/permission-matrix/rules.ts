@@ -4,11 +4,11 @@ import { actorNames } from './actors';
 export type Verdict =
   | 'allowed'
   | 'forbidden'
-  /** 404: there is no such project for somebody without a role in it. */
+  /** 404: the project is hidden from non-members. */
   | 'hidden'
-  /** 404: it changed no project that they see. */
+  /** 404: the changeset changed no project that the caller can see. */
   | 'hidden changeset'
-  /** 404: it would change no project that they see. */
+  /** 404: the change request affects no project that the caller can see. */
   | 'hidden request'
   | 'unauthenticated'
   | 'token-expired';
@@ -19,23 +19,23 @@ const noTokens = {
   'expired token': 'token-expired',
   'deleted user': 'unauthenticated',
 } as const;
-/** What a program may do is said by `forPrograms`; all else is forbidden to it. */
+/** API tokens are forbidden by default. `allowApiTokens` lifts that. */
 const verdicts = (
   ...[admin, projectAdmin, editor, viewer, stranger]: readonly [Verdict, Verdict, Verdict, Verdict, Verdict]
 ): Rule => ({
-  ...{ 'system admin': admin, 'program of the system admin': 'forbidden' },
+  ...{ 'system admin': admin, 'system admin API token': 'forbidden' },
   ...{ 'project admin': projectAdmin, editor, viewer, stranger, ...noTokens },
 });
 
-/** A program may do what its user may. */
-export const forPrograms = (rule: Rule): Rule => ({ ...rule, 'program of the system admin': rule['system admin'] });
+/** An API token has the same access as its owner. */
+export const forPrograms = (rule: Rule): Rule => ({ ...rule, 'system admin API token': rule['system admin'] });
 
 export const anybody = Object.fromEntries(actorNames.map((actor) => [actor, 'allowed'])) as Rule;
 export const anyUser = verdicts('allowed', 'allowed', 'allowed', 'allowed', 'allowed');
-/** Schemas are seen by everybody. */
+/** Schemas are visible to all users. */
 export const adminsOfSchema = verdicts('allowed', 'allowed', 'forbidden', 'forbidden', 'forbidden');
 export const systemAdmin = verdicts('allowed', 'forbidden', 'forbidden', 'forbidden', 'forbidden');
-/** The user in question is the viewer. */
+/** The target user is the viewer. */
 export const theViewer = verdicts('allowed', 'forbidden', 'forbidden', 'allowed', 'forbidden');
 export const theViewerAlone = verdicts('forbidden', 'forbidden', 'forbidden', 'allowed', 'forbidden');
 export const members = verdicts('allowed', 'allowed', 'allowed', 'allowed', 'hidden');
@@ -45,10 +45,10 @@ export const adminsOfChangeset = verdicts('allowed', 'allowed', 'forbidden', 'fo
 export const membersOfRequest = verdicts('allowed', 'allowed', 'allowed', 'allowed', 'hidden request');
 export const editorsOfRequest = verdicts('allowed', 'allowed', 'allowed', 'forbidden', 'hidden request');
 export const adminsOfRequest = verdicts('allowed', 'allowed', 'forbidden', 'forbidden', 'hidden request');
-/** The system administrator has asked. */
+/** The system administrator opened the change request. */
 export const authorOfRequest = verdicts('allowed', 'forbidden', 'forbidden', 'forbidden', 'hidden request');
 export const editors = verdicts('allowed', 'allowed', 'allowed', 'forbidden', 'hidden');
 export const projectAdmins = verdicts('allowed', 'allowed', 'forbidden', 'forbidden', 'hidden');
-/** Nobody else learns that there is such a project. */
+/** The project is hidden from everyone else. */
 export const onlySystemAdmin = verdicts('allowed', 'hidden', 'hidden', 'hidden', 'hidden');
 export const systemAdminOfProject = verdicts('allowed', 'forbidden', 'forbidden', 'forbidden', 'hidden');

@@ -4,7 +4,7 @@ import type { Row } from './row';
 import { row } from './row';
 import * as may from './rules';
 
-/** A new schema, which belongs to the project or to nobody. */
+/** Creates a schema that is global or belongs to the given project. */
 async function aSchema({ world }: Cast, projectId?: string): Promise<{ readonly schemaId: string }> {
   const wanted = { name: unique('schema'), content: {}, projectId };
   const { body } = await world.asAdmin('post', '/v1/schemas').send(wanted).expect(201);
@@ -35,7 +35,7 @@ export const schemas: Readonly<Record<string, Row>> = {
     parameters: await aSchema(cast, cast.project.id),
     body: change,
   })),
-  'updateSchema to take it from its project': row(may.systemAdmin, async (cast) => ({
+  'updateSchema that detaches it from its project': row(may.systemAdmin, async (cast) => ({
     parameters: await aSchema(cast, cast.project.id),
     body: { ...change, projectId: null },
   })),

@@ -3,7 +3,7 @@ import type { Call, Row } from './row';
 import { row } from './row';
 import * as may from './rules';
 
-/** Told of nothing that happens here. A test event would come to the node itself, which has no such route. */
+/** Subscribes to an event that never occurs here. A test event would go to the node itself, which has no such route. */
 async function aWebhook({ world, project }: Cast): Promise<{ readonly webhookId: string; readonly secret: string }> {
   const webhook = { url: `${world.url}/hook`, events: ['webhook.disabled'] };
   const { body } = await world.asAdmin('post', `/v1/projects/${project.id}/webhooks`).send(webhook).expect(201);
@@ -17,7 +17,7 @@ export interface UsualDelivery {
   readonly secret: string;
 }
 
-/** One webhook with one delivery, which nobody deletes: a project has few of them. */
+/** One shared webhook with one delivery that is never deleted, because a project can have only a few webhooks. */
 export function aDelivery(cast: Cast): Promise<UsualDelivery> {
   const make = async (): Promise<UsualDelivery> => {
     const { webhookId, secret } = await aWebhook(cast);

@@ -24,7 +24,7 @@ async function aClient(options: Partial<ConnectOptions> = {}): Promise<LiveConfi
   return client;
 }
 
-/** Gives the next changes that are told together. */
+/** Resolves with the next batch of changes. */
 const nextOf = (client: LiveConfigs): Promise<readonly ConfigChange[]> =>
   new Promise((resolve) => {
     const stop = client.on((changes) => {
@@ -33,13 +33,13 @@ const nextOf = (client: LiveConfigs): Promise<readonly ConfigChange[]> =>
     });
   });
 
-describe('the client library at a real node', () => {
-  it('has the newest values, of the whole project or of some keys, and is told of changes and deletions', async () => {
+describe('the SDK against a real node', () => {
+  it('loads all or selected configs, and receives changes and deletions', async () => {
     await at.create('app', { port: 80 });
     await at.create('other', 1);
     const [whole, some] = [await aClient(), await aClient({ keys: ['app', 'later'] })];
     expect([whole.get('app'), whole.get('other'), some.get('app')]).toEqual([{ port: 80 }, 1, { port: 80 }]);
-    expect(() => some.get('other')).toThrow('This client knows app.');
+    expect(() => some.get('other')).toThrow('Known configs include app.');
     const [changed, created] = [nextOf(whole), nextOf(some)];
     const { modIndex } = await at.update('other', 2);
     await at.create('later', 'new');
@@ -51,7 +51,7 @@ describe('the client library at a real node', () => {
     expect(some.status.source).toBe('live');
   });
 
-  it('keeps numbers that JavaScript cannot hold, and confirms a value', async () => {
+  it('preserves numbers that JavaScript cannot represent, and confirms a value', async () => {
     const path = at.path('configs');
     const text = '{"id":9223372036854775807,"share":0.69999999999999996}';
     const body = `{"key":"big","schemaId":"${at.schema.id}","content":${text}}`;
@@ -63,7 +63,7 @@ describe('the client library at a real node', () => {
     expect(client.get('big')).toBe(1);
   });
 
-  it('goes on with the new API key when the old one ends, and misses nothing', async () => {
+  it('continues with a new API key after a rotation, without missing changes', async () => {
     await at.create('app', 1);
     let apiKey = at.project.apiKey;
     const cacheFile = join(folder, 'cache.json');
@@ -80,7 +80,9 @@ describe('the client library at a real node', () => {
     expect(await missed).toMatchObject({ before: 2, after: 3, version: 3 });
   });
 
-  it('says what is wrong with an API key that nobody knows', async () => {
-    await expect(aClient({ apiKey: 'cfg_unknown' })).rejects.toThrow(/^No node told the configs, .* answered 401: /);
+  it('reports an unknown API key', async () => {
+    await expect(aClient({ apiKey: 'cfg_unknown' })).rejects.toThrow(
+      /^Could not load the configs from any node, .* returned HTTP 401: /,
+    );
   });
 });

@@ -33,8 +33,8 @@ const { fast, slow } = counted(before);
 
 const path = (query = ''): string => `/v1/read/${project.apiKey}/app${query}`;
 
-describe('a read that is answered before Express', () => {
-  it('is not given to Express as well', () => {
+describe('a read on the fast path', () => {
+  it('is not also passed to Express', () => {
     const server = world.app.getHttpServer() as Server;
     expect(server.listeners('request')).not.toContain(world.app.getHttpAdapter().getInstance());
   });
@@ -42,7 +42,7 @@ describe('a read that is answered before Express', () => {
   fastReadCases(before);
 
   it.each(['gzip', 'br', 'gzip;q=0.5, br;q=0.4', '*'])(
-    'in the codings %s is what the route answers',
+    "matches the route's response for Accept-Encoding %s",
     async (codings) => {
       const key = `large-${codings.replace(/[^a-z]/g, '.')}x`;
       await world.aConfig(project, await world.aSchema(true), key, { text: 'ü😀'.repeat(1_000) });
@@ -68,13 +68,13 @@ describe('a read that is answered before Express', () => {
     },
   );
 
-  it('leaves to the route who takes no plain bytes', async () => {
+  it('falls through to the route if the client rejects identity and no compressed body is ready', async () => {
     const answer = await slow(() => world.http('get', path()).set('Accept-Encoding', 'gzip, identity;q=0'));
     expect(answer.headers['content-encoding']).toBe('gzip');
     await fast(() => world.http('get', path()).set('Accept-Encoding', 'gzip, identity;q=0').expect(200, answer.text));
   });
 
-  it('is refused while the node must not serve', async () => {
+  it('is rejected while the node is not ready', async () => {
     const gate = world.app.get(Readiness, { strict: false });
     gate.wait('for the test');
     try {
@@ -86,8 +86,8 @@ describe('a read that is answered before Express', () => {
   });
 });
 
-describe('all configs of a project', () => {
-  it.each(['get', 'head'] as const)('are answered to %s without the route once they are at hand', async (method) => {
+describe('reading all configs of a project', () => {
+  it.each(['get', 'head'] as const)('serves %s on the fast path once the response is cached', async (method) => {
     const own = await world.aProject();
     const schema = await world.aSchema(true);
     await world.aConfig(own, schema, 'one', { port: 1 });
@@ -107,8 +107,8 @@ describe('all configs of a project', () => {
   });
 });
 
-describe('all configs of a project, too many for one body', () => {
-  it('are not sent, and not asked of the route, for a caller who has them', async () => {
+describe('reading a project that is too large for a single buffer', () => {
+  it('returns 304 on the fast path if the ETag matches', async () => {
     const own = await world.aProject();
     const schema = await world.aSchema(true);
     for (let n = 0; n < 5; n++) await world.aConfig(own, schema, `large-${n}`, 'x'.repeat(1.9 * 1024 ** 2));
@@ -128,8 +128,8 @@ describe('all configs of a project, too many for one body', () => {
   });
 });
 
-describe('a read of an index that is not there yet', () => {
-  it('is left to the route, which waits for it', async () => {
+describe('a read with a minIndex that has not been reached', () => {
+  it('falls through to the route, which waits for it', async () => {
     const { headers } = await fast(() => world.http('get', path()));
     const next = Number(headers['x-config-index']) + 1;
     const barrier = jest.spyOn(world.app.get(ConsensusService, { strict: false }), 'barrier');
@@ -157,8 +157,8 @@ async function aNodeWith(
 }
 const answeredBy = (node: World) => jest.spyOn(node.app.get(SampledReads, { strict: false }), 'onAnswer');
 
-describe('a node that counts reads', () => {
-  it('counts those before Express and those on the route together, and refuses on the route', () =>
+describe('a node with a read rate limit', () => {
+  it('counts fast and routed reads together, and rejects on the route', () =>
     aNodeWith({ RATE_LIMIT_READ: '6' }, async (node, apiKey) => {
       const answered = answeredBy(node);
       const read = (query = '') => node.http('get', `/v1/read/${apiKey}/app${query}`);
@@ -179,11 +179,11 @@ describe('a node that counts reads', () => {
     }));
 });
 
-describe('a read by a page of another origin', () => {
+describe('a cross-origin read', () => {
   it.each([
     ['*', '*', 'X-API-Key, Accept-Encoding'],
     [undefined, undefined, 'X-API-Key, Accept-Encoding'],
-  ])('with CORS_ORIGINS=%s is what the route answers', async (origins, granted, vary) => {
+  ])("matches the route's response with CORS_ORIGINS=%s", async (origins, granted, vary) => {
     await aNodeWith(origins === undefined ? {} : { CORS_ORIGINS: origins }, async (node, apiKey) => {
       const answered = answeredBy(node);
       for (const headers of [{ Origin: 'https://console.example.com' }, {}]) {
@@ -200,7 +200,7 @@ describe('a read by a page of another origin', () => {
 describe('a node behind a proxy', () => {
   const secured = 'strict-transport-security';
 
-  it('believes the proxy that the client used HTTPS', () =>
+  it('trusts X-Forwarded-Proto from a trusted proxy', () =>
     aNodeWith({ TRUST_PROXY: 'loopback' }, async (node, apiKey) => {
       const answered = answeredBy(node);
       for (const [proto, isSecure] of [
@@ -220,7 +220,7 @@ describe('a node behind a proxy', () => {
       expect(answered).toHaveBeenCalledTimes(4);
     }));
 
-  it('believes no other', () =>
+  it('ignores X-Forwarded-Proto from any other address', () =>
     aNodeWith({ TRUST_PROXY: '192.0.2.1' }, async (node, apiKey) => {
       const { headers } = await node.http('get', `/v1/read/${apiKey}/app`).set('X-Forwarded-Proto', 'https');
       expect(secured in headers).toBe(false);

@@ -17,12 +17,12 @@ const instances = async (): Promise<InstancesDto> =>
   (await world.asAdmin('get', at.path('instances')).expect(200)).body as InstancesDto;
 
 describe('GET /v1/projects/{id}/instances', () => {
-  it('tells what each instance has applied within two seconds of a change, and forgets who says goodbye', async () => {
+  it('reports what each instance has applied within two seconds of a change, and removes instances that shut down cleanly', async () => {
     await at.create('app', 1);
     const { modIndex: unwatched } = await at.create('other', 1);
     const options = { urls: world.url, apiKey: at.project.apiKey, app: 'shop', keys: ['app'], waitMs: 60_000 };
     const clients = await Promise.all(['b', 'a'].map((instance) => connect({ ...options, instance })));
-    const connected = await eventually('both are there', async () => {
+    const connected = await eventually('both are listed', async () => {
       const { items } = await instances();
       return items.length === 2 ? items : undefined;
     });
@@ -33,12 +33,12 @@ describe('GET /v1/projects/{id}/instances', () => {
     );
     expect(Math.min(...connected.map(({ appliedIndex }) => appliedIndex))).toBeGreaterThanOrEqual(unwatched);
     const { modIndex } = await at.update('app', 2);
-    await eventually('both have it', async () =>
+    await eventually('both have applied the change', async () =>
       (await instances()).items.every(({ appliedIndex }) => appliedIndex >= modIndex),
     );
-    // What it does not watch is applied too, without a word from it.
+    // A change to an unwatched config counts as applied without a report.
     const { modIndex: foreign } = await at.update('other', 2);
-    await eventually('they are past it', async () =>
+    await eventually('both are past that index', async () =>
       (await instances()).items.every(({ appliedIndex }) => appliedIndex >= foreign),
     );
     await Promise.all(clients.map((client) => client.close()));
@@ -46,7 +46,7 @@ describe('GET /v1/projects/{id}/instances', () => {
     expect(await instances()).toEqual(nobody);
   });
 
-  it('claims nothing that was not reported, and lists as lost who went without goodbye', async () => {
+  it('shows only reported progress, and marks an instance that disconnects abruptly as lost', async () => {
     await at.create('app', 1);
     const headers = { 'X-Config-App': 'caf%C3%A9', 'X-Config-Instance': 'one', 'User-Agent': 'curl' };
     const stream = await EventStream.open(`${world.url}/v1/watch/${at.project.apiKey}`, { headers, lastEventId: '0' });

@@ -17,8 +17,8 @@ const open = (accessToken: string): Promise<EventStream> =>
     headers: { Authorization: `Bearer ${accessToken}` },
   });
 
-describe('a member who watches a project', () => {
-  it('is told of changes, until the role is taken away', async () => {
+describe("a project member's watch stream", () => {
+  it('delivers changes until the role is revoked', async () => {
     const stream = await open(viewer.accessToken);
     expect(stream.status).toBe(200);
     const { key } = await world.aConfig(project, await world.aSchema());
@@ -30,7 +30,7 @@ describe('a member who watches a project', () => {
     expect(stream.events).toHaveLength(1);
   });
 
-  it('is nobody without a role in it', async () => {
+  it('returns 404 for a non-member', async () => {
     const stranger = await world.aUser();
     const stream = await open(stranger.accessToken);
     expect(stream.status).toBe(404);

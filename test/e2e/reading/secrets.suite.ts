@@ -22,7 +22,7 @@ async function aLogin(content: object = { password: reference }, schema: object 
 }
 
 describe('a secret', () => {
-  it('is put into configs for services, and shown to nobody else', async () => {
+  it('is resolved in configs for services, and never shown to users', async () => {
     await put('s3cret').expect(200);
     const key = await aLogin();
     expect((await read(key).expect(200)).body).toEqual({ key, version: 1, content: { password: 's3cret' } });
@@ -49,7 +49,7 @@ describe('a secret', () => {
     expect(shown[4]?.body.items[0]).not.toHaveProperty('sealed');
   });
 
-  it('with a new value makes the next version of the configs that refer to it, also where changes need approval', async () => {
+  it('creates a new version of each referencing config when rotated, even in a protected project', async () => {
     await put('first').expect(200);
     const [key, other] = [await aLogin(), await aLogin({ password: 'plain' })];
     await world.asAdmin('put', `/v1/projects/${shop.id}/protection`).send({ approvals: 1 }).expect(200);
@@ -69,7 +69,7 @@ describe('a secret', () => {
     expect(body.items[0]).toMatchObject({ version: 2, note: 'The secret db has a new value.' });
   });
 
-  it('takes no version away from whoever is editing the config', async () => {
+  it('does not cause a version conflict for a concurrent edit when rotated', async () => {
     await put('first').expect(200);
     const key = await aLogin({ password: reference, user: 'a' });
     await put('second').expect(200);
@@ -78,7 +78,7 @@ describe('a secret', () => {
     problemIn(await world.asAdmin('put', `/v1/projects/${shop.id}/configs/${key}`).send(edit), 409, 'version-conflict');
   });
 
-  it('with a new value leaves requests to change its configs as they are', async () => {
+  it('does not make change requests for its configs outdated when rotated', async () => {
     await put('first').expect(200);
     const key = await aLogin();
     await world.asAdmin('put', `/v1/projects/${shop.id}/protection`).send({ approvals: 1 }).expect(200);
@@ -92,12 +92,12 @@ describe('a secret', () => {
     const { body } = await world.asAdmin('get', `/v1/requests/${id}`).expect(200);
     expect(body).toMatchObject({ ...waiting, items: [{ expectedVersion: 1, currentVersion: 1 }] });
     expect(await listed()).toMatchObject([waiting]);
-    const urgent = { ...change('b'), emergency: 'It burns.' };
+    const urgent = { ...change('b'), emergency: 'Production is down.' };
     await world.asAdmin('put', `/v1/projects/${shop.id}/configs/${key}`).send(urgent).expect(200);
     expect(await listed()).toContainEqual(expect.objectContaining({ id, isBehind: true }));
   });
 
-  it('has to fit the schemas, which are told by no message', async () => {
+  it('must match the schemas, and validation errors do not reveal it', async () => {
     await put('long enough').expect(200);
     const key = await aLogin();
     const refused = await put('xyz');
@@ -111,13 +111,13 @@ describe('a secret', () => {
       {
         pointer: '/content/password',
         keyword: 'pattern',
-        message: 'is the secret "db", whose value does not fit "pattern" in the schema',
+        message: 'is the secret "db", whose value does not satisfy "pattern" in the schema',
       },
     ]);
     expect(broken.text).not.toContain('long enough');
   });
 
-  it('fits every schema where somebody only asks whether a content is valid, so that nobody can find it out', async () => {
+  it('matches any schema in a validation request, so that its value cannot be probed', async () => {
     await put('s3cret').expect(200);
     const key = await aLogin();
     const ask = async (content: object) => {
@@ -132,7 +132,7 @@ describe('a secret', () => {
     expect(await ask({ password: 7 })).toEqual([false, ['/content/password']]);
   });
 
-  it('is seen by a schema that comes with its config in a file', async () => {
+  it('is validated against a schema imported together with its config', async () => {
     await put('s3cret').expect(200);
     const [name, key] = [unique('schema'), unique('login')];
     const file = (pattern: string) => ({
@@ -142,13 +142,13 @@ describe('a secret', () => {
     const bring = (pattern: string, query = '') =>
       world.asAdmin('post', `/v1/projects/${shop.id}/import${query}`).send(file(pattern));
     const refused = await bring('^x', '?dryRun=true').expect(200);
-    expect(refused.text).toContain('does not fit \\"pattern\\"');
+    expect(refused.text).toContain('does not satisfy \\"pattern\\"');
     expect(refused.text).not.toContain('s3cret');
     await bring('^s').expect(200);
     expect((await read(key)).body.content).toEqual({ password: 's3cret' });
   });
 
-  it('is refused where the project has none of this name, and promoted without its value', async () => {
+  it('must exist in the project that references it, and is not copied by a promotion', async () => {
     await put('of base').expect(200);
     const key = await aLogin();
     const missing = await world
@@ -167,7 +167,7 @@ describe('a secret', () => {
     expect((await read(key, production)).body.content).toEqual({ password: 'of production' });
   });
 
-  it('stays while a config refers to it, and never repeats a version', async () => {
+  it('cannot be deleted while referenced, and never reuses a version', async () => {
     await put('one').expect(200);
     problemIn(await put('two', { expectedVersion: 0 }), 409, 'version-conflict');
     const key = await aLogin({ password: reference }, {});
@@ -182,14 +182,14 @@ describe('a secret', () => {
     expect((await put('again').expect(200)).body).toMatchObject({ version: 3, usedBy: [] });
   });
 
-  it('changes nothing in projects without one: there a reference is content like any other', async () => {
+  it('does not affect configs written before the project had secrets, where a reference is plain content', async () => {
     const key = await aLogin({ password: reference }, {});
     expect((await read(key)).body.content).toEqual({ password: reference });
     expect((await put('later').expect(200)).body).toMatchObject({ usedBy: [], namedBy: [key] });
     expect((await read(key)).body.content).toEqual({ password: reference });
   });
 
-  it('is referred to by what is published again, also in a changeset', async () => {
+  it('is resolved once such a config is published again, including in a changeset', async () => {
     const key = await aLogin({ password: reference }, {});
     await put('later').expect(200);
     const items = [
@@ -201,9 +201,9 @@ describe('a secret', () => {
 
   it.each([
     ['', 'must not be empty'],
-    ['x'.repeat(65_537), '65536 are accepted'],
+    ['x'.repeat(65_537), 'the maximum is 65536'],
     ['\ud800', 'UTF-8'],
-  ])('is a text of up to 64 KiB', async (value, message) => {
+  ])('must be a non-empty string of at most 64 KiB', async (value, message) => {
     const refused = await put(value);
     expect([400, 422]).toContain(refused.status);
     if (value !== '\ud800') expect(refused.text).toContain(message);

@@ -11,21 +11,21 @@ beforeAll(async () => void (world = await sharedWorld()));
 beforeEach(async () => void (at = await Watching.in(world)));
 afterEach(() => at.close());
 
-describe('a read that waits', () => {
+describe('a long poll', () => {
   const path = (key: string, query: string): string => `/v1/read/${at.project.apiKey}/${key}?${query}`;
-  const pending = (): Promise<unknown> => eventually('it waits', () => at.watchers.counts.poll > 0);
+  const pending = (): Promise<unknown> => eventually('the poll is waiting', () => at.watchers.counts.poll > 0);
 
-  /** Sent at once: a request of supertest is sent when somebody waits for it. */
+  /** Sends the request immediately. supertest would otherwise wait until it is awaited. */
   const begun = (key: string, query: string) => world.http('get', path(key, query)).then((answer) => answer);
 
-  it('is answered at once when the config has changed after the index', async () => {
+  it('returns immediately if the config changed after the index', async () => {
     const { modIndex } = await at.create('app', 'value');
     const { body, headers } = await world.http('get', path('app', `waitIndex=${modIndex - 1}&wait=5m`)).expect(200);
     expect(body).toEqual({ key: 'app', version: 1, content: 'value' });
     expect(headers['etag']).toBe(`"${modIndex}"`);
   });
 
-  it('counts under a route of its own, because it takes as long as nothing happens', async () => {
+  it('is counted under a separate route in the duration metrics', async () => {
     const { modIndex } = await at.create('app');
     await world.http('get', path('app', `waitIndex=${modIndex}&wait=300ms`)).expect(304);
     const { text } = await world.http('get', '/metrics').expect(200);
@@ -34,7 +34,7 @@ describe('a read that waits', () => {
     );
   });
 
-  it('is answered when the config changes, and by no other change', async () => {
+  it('returns when its config changes, and not on other changes', async () => {
     const { modIndex } = await at.create('app');
     const asked = begun('app', `waitIndex=${modIndex}&wait=20s&raw=true`);
     await pending();
@@ -47,7 +47,7 @@ describe('a read that waits', () => {
     expect(Number(answer.headers['x-config-index'])).toBeGreaterThanOrEqual(changed.modIndex);
   });
 
-  it('is 304 when the time is over, with what goes with it', async () => {
+  it('returns 304 with the usual headers on timeout', async () => {
     const { modIndex } = await at.create('app');
     await at.create('other');
     const query = `waitIndex=${modIndex}&wait=300ms`;
@@ -61,7 +61,7 @@ describe('a read that waits', () => {
     );
   });
 
-  it('waits for a config that is not there, and is 404 when it never comes', async () => {
+  it('waits for a missing config, and returns 404 if it is not created in time', async () => {
     const { body } = await world.http('get', path('missing', 'waitIndex=0&wait=300ms')).expect(404);
     expect(body.code).toBe('config-not-found');
     const asked = begun('missing', 'waitIndex=0&wait=20s');
@@ -70,7 +70,7 @@ describe('a read that waits', () => {
     expect((await asked).body).toMatchObject({ key: 'missing', version: 1 });
   });
 
-  it('takes a deletion for a change', async () => {
+  it('treats a deletion as a change', async () => {
     const { modIndex } = await at.create('app');
     const asked = begun('app', `waitIndex=${modIndex}&wait=20s`);
     await pending();
@@ -86,7 +86,7 @@ describe('a read that waits', () => {
     expect((await next).body).toMatchObject({ version: 3 });
   });
 
-  it('is refused as soon as its API key is good no more', async () => {
+  it('is rejected as soon as its API key is rotated', async () => {
     const { modIndex } = await at.create('app');
     const asked = begun('app', `waitIndex=${modIndex}&wait=20s`);
     await pending();
@@ -95,13 +95,13 @@ describe('a read that waits', () => {
     expect([answer.status, answer.body.code]).toEqual([401, 'invalid-api-key']);
   });
 
-  it.each([`waitIndex=1&wait=301s`, 'wait=1s', 'waitIndex=x'])('refuses ?%s', async (query) => {
+  it.each([`waitIndex=1&wait=301s`, 'wait=1s', 'waitIndex=x'])('rejects ?%s', async (query) => {
     await at.create('app');
     const { body } = await world.http('get', path('app', query)).expect(400);
     expect(body.code).toBe('validation-failed');
   });
 
-  it('does not go with all configs at once', async () => {
+  it('is rejected for a read of all configs', async () => {
     const { body } = await world.http('get', `/v1/read/${at.project.apiKey}?waitIndex=1`).expect(400);
     expect(body.errors).toMatchObject([{ parameter: 'waitIndex' }]);
   });

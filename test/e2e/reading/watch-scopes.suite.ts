@@ -12,13 +12,13 @@ beforeEach(async () => {
 });
 afterEach(() => [staging, production].forEach((at) => at.close()));
 
-/** What a client stores of a stream, to go on later. */
+/** Returns the position that a client stores in order to resume a stream. */
 async function storedFrom(stream: EventStream): Promise<{ readonly id: string; readonly scope: string }> {
   const id = await stream.until('a position', () => stream.lastEventId);
   return { id, scope: String(stream.response.headers['x-config-scope']) };
 }
 
-/** The events that a client gets up to a change that is made when the stream has begun. */
+/** Opens a stream, makes a change, and returns the events received up to that change. */
 async function heard(at: Watching, query: string, lastEventId: string): Promise<readonly string[]> {
   const stream = await at.watch(query, { lastEventId });
   await at.update('a', 'changed');
@@ -28,11 +28,11 @@ async function heard(at: Watching, query: string, lastEventId: string): Promise<
   );
 }
 
-describe('a client that goes on with an id and its scope', () => {
+describe('a client that resumes with an ID and scope', () => {
   it.each([
     ['the same configs', '?keys=a', '?keys=a'],
-    ['some of those that it had', '', '?keys=a'],
-  ])('is told only what is new of %s', async (_what, before, after) => {
+    ['a subset of its configs', '', '?keys=a'],
+  ])('gets only new changes for %s', async (_what, before, after) => {
     const { id, scope } = await storedFrom(await staging.watch(before));
     expect(await heard(staging, after, `${id}-${scope}`)).toEqual(['change']);
   });
@@ -40,18 +40,18 @@ describe('a client that goes on with an id and its scope', () => {
   it.each([
     ['another project', '', '', () => production],
     ['more configs', '?keys=a', '?keys=a,b', () => staging],
-  ])('gets everything of %s', async (_what, before, after, at) => {
+  ])('gets a resync for %s', async (_what, before, after, at) => {
     const { id, scope } = await storedFrom(await staging.watch(before));
     expect(await heard(at(), after, `${id}-${scope}`)).toEqual(['all 2', 'change']);
   });
 
-  it('goes on with an id alone, as its own programs know what they had', async () => {
+  it('can also resume with an ID alone, without a scope check', async () => {
     const { id } = await storedFrom(await staging.watch());
     expect(await heard(staging, '', id)).toEqual(['change']);
   });
 });
 
-it('an ETag of fewer configs does not stand for more', async () => {
+it('does not match the ETag of a selection against a larger one', async () => {
   const read = (keys: string, etag = '') =>
     staging.world.http('get', `/v1/read/${staging.project.apiKey}?keys=${keys}`).set('If-None-Match', etag);
   const { headers } = await read('a').expect(200);

@@ -14,7 +14,7 @@ beforeEach(async () => void (at = await Watching.in(world)));
 afterEach(() => at.close());
 
 describe('a watch', () => {
-  it('tells every change of the project from now on, in order, under its log index', async () => {
+  it('streams every later change in the project in order, with its log index as the ID', async () => {
     await at.create('before');
     const stream = await at.watch();
     expect(stream.status).toBe(200);
@@ -41,7 +41,7 @@ describe('a watch', () => {
     ]);
   });
 
-  it('tells all that a changeset has changed in the project in one event', async () => {
+  it("sends a changeset's changes to the project as one event", async () => {
     await at.create('old', 1);
     const [all, some] = [await at.watch(), await at.watch('?keys=a')];
     const other = await world.aProject();
@@ -58,7 +58,7 @@ describe('a watch', () => {
     expect(await some.first(1)).toEqual([{ id, event: 'change', data: a }]);
   });
 
-  it('is opened with the key in the header too, not with both', async () => {
+  it('accepts the API key in the header, but not in both the header and the path', async () => {
     const headers = { 'X-API-Key': at.project.apiKey };
     const stream = await EventStream.open(`${world.url}/v1/watch?keys=app`, { headers });
     await at.create('app');
@@ -68,7 +68,7 @@ describe('a watch', () => {
   });
 
   it.each(['path', 'header'])(
-    'is opened before Express, key in the %s, with the head that the route sends',
+    'opens on the fast path with the key in the %s, with the same headers as the route',
     async (by) => {
       const express = jest.spyOn(ReadAdmission.prototype, 'admit');
       try {
@@ -102,22 +102,22 @@ describe('a watch', () => {
     ['?keys=a&keys=b', 400, 'validation-failed'],
     ['?key=a', 400, 'validation-failed'],
     ['?consistency=eventual', 400, 'validation-failed'],
-  ])('refuses %s', async (query, status, code) => {
+  ])('rejects %s', async (query, status, code) => {
     const { body } = await world.http('get', `/v1/watch/${at.project.apiKey}${query}`).expect(status);
     expect(body.code).toBe(code);
   });
 
-  it('refuses an API key that nobody has, and one that is missing', async () => {
+  it('rejects an unknown or missing API key', async () => {
     for (const path of [`/v1/watch/cfg_${'x'.repeat(43)}`, '/v1/watch'])
       expect((await world.http('get', path).expect(401)).body.code).toBe('invalid-api-key');
   });
 
-  it('answers HEAD with the headers alone', async () => {
+  it('responds to HEAD with headers only', async () => {
     const { headers } = await world.http('head', `/v1/watch/${at.project.apiKey}`).expect(200);
     expect(headers['content-type']).toBe('text/event-stream; charset=utf-8');
   });
 
-  it('tells of the keys that were asked for only, also of those that are not there yet, and of no other project', async () => {
+  it('streams only the selected keys of its own project, including keys that do not exist yet', async () => {
     const stream = await at.watch('?keys=wanted,later');
     const other = await world.aProject();
     await world.aConfig(other, at.schema, 'wanted');
@@ -127,7 +127,7 @@ describe('a watch', () => {
     expect((await stream.first(2)).map(({ data }) => (data as { key: string }).key)).toEqual(['wanted', 'later']);
   });
 
-  it('goes on after Last-Event-ID without a gap and without a repeat', async () => {
+  it('resumes after Last-Event-ID without gaps or duplicates', async () => {
     const first = await at.watch();
     await at.create('app');
     for (let n = 2; n <= 10; n += 1) await at.update('app', n);
@@ -140,7 +140,7 @@ describe('a watch', () => {
     }
   });
 
-  it('begins where a read stood that came before it', async () => {
+  it('resumes from the X-Config-Index of an earlier read', async () => {
     await at.create('app');
     const read = await world.http('get', `/v1/read/${at.project.apiKey}`).expect(200);
     const { modIndex } = await at.update('app', 2);
@@ -148,7 +148,7 @@ describe('a watch', () => {
     expect(await stream.first(1)).toMatchObject([{ id: `${modIndex}`, data: { version: 2 } }]);
   });
 
-  it('says where it stands before anything happens, so that nothing is lost when it breaks at once', async () => {
+  it('sends its position before the first event, so that an early disconnect loses nothing', async () => {
     const stream = await at.watch();
     await stream.until('a position', () => stream.lastEventId);
     stream.close();
@@ -157,18 +157,15 @@ describe('a watch', () => {
     expect(await again.first(1)).toMatchObject([{ id: `${modIndex}` }]);
   });
 
-  it.each(['', '?consistency=local'])(
-    'begins with all values when no node has come as far as the id %s',
-    async (query) => {
-      await at.create('app');
-      const stream = await at.watch(query, { lastEventId: `${at.applied + 2}` });
-      expect(await stream.first(1)).toMatchObject([{ id: `${at.applied}`, event: 'resync' }]);
-      for (let n = 2; n <= 4; n += 1) await at.update('app', n);
-      expect((await stream.first(4)).slice(1)).toMatchObject([2, 3, 4].map((version) => ({ data: { version } })));
-    },
-  );
+  it.each(['', '?consistency=local'])('starts with a resync if the ID is ahead of all nodes %s', async (query) => {
+    await at.create('app');
+    const stream = await at.watch(query, { lastEventId: `${at.applied + 2}` });
+    expect(await stream.first(1)).toMatchObject([{ id: `${at.applied}`, event: 'resync' }]);
+    for (let n = 2; n <= 4; n += 1) await at.update('app', n);
+    expect((await stream.first(4)).slice(1)).toMatchObject([2, 3, 4].map((version) => ({ data: { version } })));
+  });
 
-  it.each(['0', 'unknown', '-1', '1e3'])('begins with all values when Last-Event-ID is %s', async (lastEventId) => {
+  it.each(['0', 'unknown', '-1', '1e3'])('starts with a resync if Last-Event-ID is %s', async (lastEventId) => {
     await at.create('b', 2);
     await at.create('a', { n: 1 });
     const stream = await at.watch('', { lastEventId });
@@ -179,7 +176,7 @@ describe('a watch', () => {
     expect((await stream.first(2))[1]).toMatchObject({ event: 'change', data: { key: 'b', version: 2 } });
   });
 
-  it('resyncs the watched keys alone', async () => {
+  it('resyncs only the watched keys', async () => {
     await at.create('a');
     await at.create('b', 'value');
     const stream = await at.watch('?keys=b,missing', { lastEventId: '0' });
@@ -188,7 +185,7 @@ describe('a watch', () => {
     ]);
   });
 
-  it('resyncs when the state is replaced under it, and whoever comes back from before', async () => {
+  it('resyncs open and reconnecting streams when the state is replaced', async () => {
     await at.create('app', 'value');
     const stream = await at.watch();
     const behind = await stream.until('a position', () => stream.lastEventId);
@@ -203,12 +200,12 @@ describe('a watch', () => {
     expect((await stream.first(2))[1]).toMatchObject({ event: 'change', data: { content: 'next' } });
   });
 
-  it('shows a sign of life with its position at least every 15 s', async () => {
+  it('sends a heartbeat with its position at least every 15 s', async () => {
     const stream = await at.watch();
     await stream.until('the greeting', () => stream.comments.length >= 1);
     await world.aProject();
     const began = performance.now();
-    for (const count of [2, 3]) await stream.until('a sign of life', () => stream.comments.length >= count);
+    for (const count of [2, 3]) await stream.until('a heartbeat', () => stream.comments.length >= count);
     expect(performance.now() - began).toBeLessThan(30_000);
     expect(Number(stream.lastEventId)).toBe(at.applied);
   });

@@ -8,16 +8,16 @@ import { installedByGate, itUnless } from '../../support/lacking';
 import type { TestProject, World } from '../../support/world';
 import { aWorld } from '../../support/world';
 
-/** A page that keeps what its EventSource tells it. */
+/** A page that records the events of its EventSource. */
 const page = `<!doctype html><title>watching</title><script>
-  const told = [];
+  const events = [];
   const source = new EventSource(decodeURIComponent(location.hash.slice(1)));
-  source.addEventListener('error', () => told.push(source.readyState === EventSource.CLOSED ? 'closed' : 'coming back'));
-  source.addEventListener('change', ({ data }) => told.push(JSON.parse(data).content));
+  source.addEventListener('error', () => events.push(source.readyState === EventSource.CLOSED ? 'closed' : 'reconnecting'));
+  source.addEventListener('change', ({ data }) => events.push(JSON.parse(data).content));
 </script>`;
 
 const site = createServer((_request, response) => response.setHeader('Content-Type', 'text/html').end(page));
-/** A minute with one API key. */
+/** The read limit per minute and API key. */
 const requests = 20;
 
 let origin: string;
@@ -48,25 +48,25 @@ const notReady = async <T>(check: () => Promise<T>): Promise<T> => {
 
 itUnless(
   installedByGate(withoutChromium),
-  'an EventSource that meets a starting node comes back, and one with a wrong key does not',
+  'an EventSource reconnects to a node that is starting, but not with an invalid key',
   async () => {
     const browser = await launchChromium();
     try {
       const watch = async (apiKey: string) => {
         const opened = await browser.newPage();
-        // Jest ends what hangs; a busy machine may take its time.
+        // Leave timeouts to Jest, because a busy machine may be slow.
         opened.setDefaultTimeout(0);
         await opened.goto(`${origin}/#${encodeURIComponent(`${world.url}/v1/watch/${apiKey}`)}`);
-        return (what: string) => opened.waitForFunction(`told.includes(${JSON.stringify(what)})`);
+        return (what: string) => opened.waitForFunction(`events.includes(${JSON.stringify(what)})`);
       };
       const hasTold = await notReady(async () => {
         const told = await watch(project.apiKey);
-        await told('coming back');
+        await told('reconnecting');
         return told;
       });
       let isTold = false;
       const told = hasTold('changed').then(() => (isTold = true));
-      // The stream tells what changes after it has begun, and only the page knows when it has.
+      // Keep writing, because a stream only gets changes made after it opened, and only the page knows when that was.
       while (!isTold) {
         const change = world.asAdmin('put', `/v1/projects/${project.id}/configs/app`).set('If-Match', '*');
         await change.send({ content: 'changed' }).expect(200);
@@ -80,12 +80,12 @@ itUnless(
   },
 );
 
-describe('a stream that is refused for a while', () => {
+describe('a temporarily rejected stream', () => {
   const asEventSource = { accept: 'text/event-stream', 'cache-control': 'no-cache' };
   const ask = (apiKey: string, headers: Readonly<Record<string, string>> = asEventSource) =>
     fetch(`${world.url}/v1/watch/${apiKey}`, { headers: { ...headers, origin } });
 
-  it('is one that ends and says when to come back, for an EventSource alone', async () => {
+  it('gets a stream that ends with a retry delay, but only for an EventSource', async () => {
     const told = await notReady(() => ask(project.apiKey));
     expect([told.status, told.headers.get('access-control-allow-origin')]).toEqual([200, origin]);
     expect(told.headers.get('content-type')).toBe('text/event-stream; charset=utf-8');
@@ -96,7 +96,7 @@ describe('a stream that is refused for a while', () => {
     expect(await refused.json()).toMatchObject({ code: 'not-ready' });
   });
 
-  it('is so where there were too many requests', async () => {
+  it('gets the same treatment when rate limited', async () => {
     const { apiKey } = await world.aProject();
     for (let n = 0; n < requests; n++) await world.http('get', '/v1/read').set('X-API-Key', apiKey).expect(200);
     const told = await ask(apiKey);
@@ -105,7 +105,7 @@ describe('a stream that is refused for a while', () => {
     expect((await ask(apiKey, {})).status).toBe(429);
   });
 
-  it('is refused as ever where coming back would not help', async () => {
+  it('gets a normal error if reconnecting would not help', async () => {
     const answer = await ask(`cfg_${'x'.repeat(43)}`);
     expect([answer.status, await answer.json()]).toEqual([401, expect.objectContaining({ code: 'invalid-api-key' })]);
   });

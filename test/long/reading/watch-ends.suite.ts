@@ -16,7 +16,7 @@ beforeEach(async () => void (at = await Watching.in(world)));
 afterEach(() => at.close());
 
 describe('a watch ends', () => {
-  it('when its API key is replaced, and tells nothing more', async () => {
+  it('when its API key is rotated, without further events', async () => {
     const stream = await at.watch();
     await at.regenerateKey();
     await at.create('app');
@@ -25,7 +25,7 @@ describe('a watch ends', () => {
     expect((await at.watch()).status).toBe(401);
   });
 
-  it('when the time of a replaced API key is over', async () => {
+  it('when the grace period of a rotated API key is over', async () => {
     const stream = await at.watch();
     const apiKey = await at.regenerateKey({ gracePeriodSeconds: 3600 });
     await at.create('in-time');
@@ -42,7 +42,7 @@ describe('a watch ends', () => {
     await stream.ended();
   });
 
-  it('when the node must not serve any more', async () => {
+  it('when the node becomes unready', async () => {
     const stream = await at.watch();
     const gate = world.app.get(Readiness, { strict: false });
     gate.wait('for the test');
@@ -54,7 +54,7 @@ describe('a watch ends', () => {
     expect(stream.events).toEqual([]);
   });
 
-  it('for a client that does not read, and for nobody else', async () => {
+  it('for a client that does not read, without affecting others', async () => {
     const reading = await at.watch('?keys=large');
     const cutOffs = at.watchers.cutOffs;
     const before = at.watchers.counts.stream;
@@ -63,7 +63,7 @@ describe('a watch ends', () => {
     socket.on('error', () => undefined);
     socket.pause();
     socket.write(`GET /v1/watch/${at.project.apiKey} HTTP/1.1\r\nHost: node\r\n\r\n`);
-    await eventually('it is counted', () => at.watchers.counts.stream === before + 1);
+    await eventually('the stream is registered', () => at.watchers.counts.stream === before + 1);
     const text = 'x'.repeat(1_900_000);
     await at.create('large', text);
     let version = 1;
@@ -72,24 +72,24 @@ describe('a watch ends', () => {
       await reading.until('this version', () => reading.events.length === version);
     }
     expect(at.watchers.cutOffs).toBe(cutOffs + 1);
-    await eventually('it is gone', () => at.watchers.counts.stream === before);
+    await eventually('the stream is removed', () => at.watchers.counts.stream === before);
     expect(reading.events.map(({ data }) => (data as { version: number }).version)).toEqual(
       Array.from({ length: version }, (_, n) => n + 1),
     );
     socket.destroy();
   });
 
-  it('and leaves nothing behind', async () => {
-    await eventually('those of other tests are gone', () => at.watchers.counts.stream === 0);
+  it('without leaking watchers', async () => {
+    await eventually('the streams of other tests have closed', () => at.watchers.counts.stream === 0);
     const opened = await Promise.all(Array.from({ length: 50 }, () => at.watch()));
     expect(at.watchers.counts.stream).toBe(50);
     expect((await world.http('get', '/metrics')).text).toContain('config_guardian_watchers{kind="stream"} 50');
     for (const stream of opened) stream.close();
-    await eventually('they are gone', () => at.watchers.counts.stream === 0);
+    await eventually('the streams are removed', () => at.watchers.counts.stream === 0);
   });
 });
 
-it('ends all streams and waiting reads when the node stops', async () => {
+it('ends all streams and long polls when the node stops', async () => {
   const own = await aWorld();
   const its = await own.aProject();
   const stream = await EventStream.open(`${own.url}/v1/watch/${its.apiKey}`);
@@ -97,7 +97,7 @@ it('ends all streams and waiting reads when the node stops', async () => {
     .http('get', `/v1/read/${its.apiKey}/${unique('key')}?waitIndex=0&wait=5m`)
     .then((answer) => answer);
   const ofOwn = own.app.get(Watchers, { strict: false });
-  await eventually('it waits', () => ofOwn.counts.poll > 0);
+  await eventually('the poll is waiting', () => ofOwn.counts.poll > 0);
   const closed = own.close();
   await stream.ended();
   expect((await waiting).body).toMatchObject({ code: 'not-ready', status: 503 });

@@ -11,12 +11,12 @@ beforeAll(async () => void (world = await sharedWorld()));
 beforeEach(async () => void (at = await Watching.in(world)));
 afterEach(() => at.close());
 
-describe('whatever changes, and wherever its stream breaks', () => {
-  /** The same in each gate, and a new one every night. */
+describe('with random changes and disconnects', () => {
+  /** Fixed in regular CI runs, and random in nightly runs. */
   const usualSeed = process.env['CASES'] === undefined ? 1 : Date.now() % 1_000_000;
   const seed = Number(process.env['WATCH_SEED'] ?? usualSeed);
 
-  it(`a client misses nothing and hears nothing twice (seed ${seed})`, async () => {
+  it(`a client gets every change exactly once (seed ${seed})`, async () => {
     const chance = new Chance(seed);
     const keys = ['a', 'b', 'c'];
     const clients = Array.from({ length: 4 }, (_, n) => new ReturningClient(n === 0 ? ['b'] : keys));
@@ -34,7 +34,7 @@ describe('whatever changes, and wherever its stream breaks', () => {
       versions.set(key, version);
       made.push({ id: `${at.applied}`, key, version, ...(deleted && { deleted }) });
       for (const client of clients) {
-        // Some stay away while other things happen.
+        // Some clients stay disconnected across several changes.
         if (chance.below(6) === 0) await client.leave();
         if (chance.below(3) === 0) await client.comeBack();
       }
@@ -51,7 +51,7 @@ describe('whatever changes, and wherever its stream breaks', () => {
   });
 });
 
-/** Keeps what it heard over all its streams, and comes back with the id it heard last. */
+/** Records the events from all its streams, and reconnects with the last event ID. */
 class ReturningClient {
   readonly heard: string[] = [];
   breaks = 0;

@@ -12,7 +12,7 @@ interface ChangeRequest extends Made {
   readonly emergency: string | null;
 }
 
-/** A change that the stored node has yet to make by itself. */
+/** A scheduled change or expiry that is still pending in the recorded data. */
 export interface PendingChange {
   readonly requestId: string;
   readonly projectId: string;
@@ -55,7 +55,10 @@ const untilState = (client: ApiClient, id: string, state: string): Promise<true>
     async () => (await client.ask<ChangeRequest>('GET', `/v1/requests/${id}`)).state === state,
   );
 
-/** Opened on a node whose clock is at `nowMs`, two days behind. Both fall due while no node runs. */
+/**
+ * Opens two change requests on a node whose clock is at `nowMs`, two days behind. Both become due while no node is
+ * running.
+ */
 export async function tellEarlierChangeRequests(teller: Storyteller, nowMs: number): Promise<EarlierChangeRequests> {
   const { id: projectId } = await teller.project('kiosk');
   const { id: schemaId } = await teller.schema('kiosk settings', { type: 'object' });
@@ -127,7 +130,7 @@ export async function tellChangeRequests(
   await act(olga, 'withdraw', await raisePrice('withdrawn'), 'Not needed.');
   await act(olga, 'publish', await approved('published'));
 
-  // The first emergency leaves a change request behind its config, and only the second is acknowledged.
+  // The first emergency change makes a change request outdated. Only the second one is acknowledged.
   await raisePrice('behind');
   await teller.update(bistro, 'behind', { content: { price: 1, name: 'renamed' }, emergency: 'The till is down.' });
   await teller.update(bistro, 'emergency', { content: { price: 0 }, emergency: 'The till is still down.' });
@@ -169,7 +172,7 @@ async function requestsInEveryState(admin: ApiClient): Promise<readonly string[]
   const ids: string[] = [];
   for (const state of changeRequestStates) {
     const { items } = await admin.ask<{ items: readonly Made[] }>('GET', `/v1/requests?state=${state}&limit=200`);
-    if (items.length === 0) throw new Error(`the story has no change request that is ${state}`);
+    if (items.length === 0) throw new Error(`the scenario has no change request that is ${state}`);
     ids.push(...items.map(({ id }) => id));
   }
   return ids;

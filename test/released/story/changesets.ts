@@ -6,7 +6,7 @@ export interface ToldChangesets {
   readonly changesets: readonly string[];
 }
 
-/** Configs of two projects that change together, and notes. Olga sees one of the projects. */
+/** Seeds changesets across two projects, and change notes. Olga can see only one of the projects. */
 export async function tellChangesets(teller: Storyteller, { olga, anything }: ToldFirst): Promise<ToldChangesets> {
   const bakery = (await teller.project('bakery')).id;
   const mill = (await teller.project('mill')).id;
@@ -46,7 +46,7 @@ export async function tellChangesets(teller: Storyteller, { olga, anything }: To
     title: 'Too late',
     items: [update(bakery, 'oven', 1, {}), update(mill, 'wheel', 1, {})],
   });
-  if (refused.status !== 409) throw new Error(`a stale changeset was answered with ${refused.status}`);
+  if (refused.status !== 409) throw new Error(`a stale changeset returned ${refused.status}`);
   const won = await raceForBoth(teller, bakery, mill);
 
   await explainChanges(teller, bakery, anything);
@@ -56,8 +56,8 @@ export async function tellChangesets(teller: Storyteller, { olga, anything }: To
 const mostRaces = 100;
 
 /**
- * A changeset is on record as refused only if it was right when it was checked, and wrong when it was applied. So several
- * are sent at the same time, until one of them comes too late in this way. Resolves with those that won.
+ * A rejected changeset gets an audit record only if it passed validation and then failed in `apply`. To provoke that,
+ * several are sent concurrently until one loses the race. Returns the IDs of the winners.
  */
 async function raceForBoth(teller: Storyteller, bakery: string, mill: string): Promise<readonly string[]> {
   const won: string[] = [];
@@ -80,10 +80,10 @@ async function raceForBoth(teller: Storyteller, bakery: string, mill: string): P
     const { items: records } = await teller.admin.ask<{ items: readonly { outcome: string }[] }>('GET', trail);
     if (records.some(({ outcome }) => outcome === 'rejected')) return won;
   }
-  throw new Error(`in ${mostRaces} races no changeset was refused when it was applied`);
+  throw new Error(`no changeset was rejected in apply after ${mostRaces} races`);
 }
 
-/** Single changes have notes too. */
+/** Single changes can have notes too. */
 async function explainChanges(teller: Storyteller, projectId: string, schemaId: string): Promise<void> {
   const note = (text: string) => ({ note: `${text}, "as agreed"` });
   await teller.create(projectId, 'explained', schemaId, 1, note('Made'));

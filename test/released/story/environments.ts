@@ -2,7 +2,7 @@ import type { ToldFirst } from './first-routes';
 import type { MadeChangeset, MadeProject, Storyteller } from './storyteller';
 
 export interface ToldEnvironments {
-  /** The one that the environments belong to. */
+  /** The base project of the environments. */
   readonly project: string;
   readonly schema: string;
   readonly environments: readonly string[];
@@ -21,7 +21,10 @@ const timeouts = {
   properties: { timeoutMs: { type: 'integer', maximum: 60_000 }, database: { type: 'string' } },
 };
 
-/** A project with staging and production, each with values of its own. Olga may change it, but not its production. */
+/**
+ * Seeds a project with staging and production environments, each with overrides. Olga can edit the project, but not
+ * production.
+ */
 export async function tellEnvironments(teller: Storyteller, { olga, anything }: ToldFirst): Promise<ToldEnvironments> {
   const schemaId = (await teller.schema('timeouts', timeouts)).id;
   const tea = (await teller.project('tea house')).id;
@@ -50,7 +53,7 @@ export async function tellEnvironments(teller: Storyteller, { olga, anything }: 
   await promote(production.id, { note: 'The first release.' });
   await promote(preview.id, { keys: ['banner'] });
 
-  // Values of their own: a member, a whole text, another schema, and a config that the project does not have.
+  // Overrides of a field, a whole value and a schema, and a config that the base project does not have.
   await teller.update(production.id, 'checkout', { content: { database: 'db.live', timeoutMs: 5 } });
   await teller.update(production.id, 'banner', { content: 'Welcome to the tea house' });
   await teller.update(production.id, 'menu', {
@@ -65,18 +68,18 @@ export async function tellEnvironments(teller: Storyteller, { olga, anything }: 
   await teller.update(tea, 'menu', { content: { tea: ['green', 'black'], prices: { green: 4, black: 3 } } });
   const brought = await promote(production.id);
   if (brought.kept.length === 0 || brought.ended.length === 0)
-    throw new Error(`a promotion kept or ended no value of its own: ${JSON.stringify(brought)}`);
+    throw new Error(`the promotion did not both keep and end an override: ${JSON.stringify(brought)}`);
   await promote(staging.id);
   await teller.update(tea, 'checkout', { content: { database: 'db2.test', timeoutMs: 60 } });
   await promote(production.id, { from: 'staging', note: 'What staging has tried.' });
 
-  // Deleted in the project: production has deleted it as well, staging has another value and keeps it.
+  // Deleted in the base project. Production has deleted it too, while staging has an override and keeps it.
   await teller.delete(tea, 'season');
   await teller.delete(tea, 'banner');
   await promote(staging.id);
   const undone = await teller.revert(changesets.at(-1) ?? '', { note: 'Too early.' });
   await teller.change('DELETE', `/v1/projects/${preview.id}`);
-  // What is promoted next: production has the older timeout, and staging has the banner again.
+  // Left for the next promotion: production has the older timeout, and staging has the banner again.
   return {
     ...{ project: tea, schema: schemaId },
     environments: [staging, production, preview].map(({ id }) => id),

@@ -9,7 +9,7 @@ export interface ToldFirst {
   readonly users: readonly string[];
   readonly projects: readonly string[];
   readonly schemas: readonly ToldSchema[];
-  /** A schema that takes every content. */
+  /** A schema that accepts any content. */
   readonly anything: string;
   readonly apiKeys: readonly StoryApiKey[];
 }
@@ -21,7 +21,7 @@ export interface ToldSchema {
 
 export interface StoryApiKey {
   readonly apiKey: string;
-  /** The keys of its project, as far as it opens them; a few requests with a wrong key are enough. */
+  /** The config keys to read with it. For an invalid API key, a few requests are enough. */
   readonly configs: readonly string[];
 }
 
@@ -56,7 +56,7 @@ const draft4 = {
   exclusiveMaximum: true,
 };
 
-/** Users, projects, schemas, configs, API keys and logins: what the routes of release 0.1.0 make. */
+/** Seeds the resources of release 0.1.0: users, projects, schemas, configs, API keys and sessions. */
 export async function tellFirstRoutes(teller: Storyteller): Promise<ToldFirst> {
   const { admin } = teller;
   const { id: adminId } = await admin.ask<Made>('GET', '/v1/auth/me');
@@ -111,7 +111,7 @@ export async function tellFirstRoutes(teller: Storyteller): Promise<ToldFirst> {
 
   const web = `/v1/projects/${shop.id}/configs/web`;
   const stale = await admin.send('PUT', web, { content: {}, expectedVersion: 1 });
-  if (stale.status !== 409) throw new Error(`a stale write was answered with ${stale.status}`);
+  if (stale.status !== 409) throw new Error(`a stale write returned ${stale.status}`);
 
   const changed = { content: { ...address, required: [] }, description: 'Узел' };
   await teller.change('PUT', `/v1/schemas/${addresses.id}`, changed);
@@ -151,7 +151,7 @@ export async function tellFirstRoutes(teller: Storyteller): Promise<ToldFirst> {
   };
 }
 
-/** One login that ends by itself, one that is ended from elsewhere, and one that goes on. */
+/** Creates one session that logs out, one that is ended remotely, and one that stays active. */
 async function endSessions(url: string): Promise<void> {
   const olga = new ApiClient(url);
   const logIn = () => olga.ask<{ refreshToken: string }>('POST', '/v1/auth/login', people.olga);

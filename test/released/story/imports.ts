@@ -8,7 +8,7 @@ export interface ToldImports {
 
 const uri = (name: string): string => `https://schemas.example.com/${name}`;
 
-/** Two schemas that refer to each other can only come with a file, and so can three. */
+/** Cycles of two or three schemas, which can be created only by an import. */
 const circles = {
   'a tree': {
     $id: uri('tree'),
@@ -53,7 +53,7 @@ configs:
         with a margin.
 `;
 
-/** Configs and schemas that come with files, in JSON and in YAML. */
+/** Seeds configs and schemas by importing JSON and YAML files. */
 export async function tellImports(teller: Storyteller): Promise<ToldImports> {
   const project = (await teller.project('garden')).id;
   const changesets: string[] = [];
@@ -63,7 +63,7 @@ export async function tellImports(teller: Storyteller): Promise<ToldImports> {
       headers: { authorization: teller.admin.authorization, 'content-type': type },
       body: text,
     });
-    if (!answer.ok) throw new Error(`the import was answered with ${answer.status}: ${await answer.text()}`);
+    if (!answer.ok) throw new Error(`the import returned ${answer.status}: ${await answer.text()}`);
     const imported = (await answer.json()) as { readonly changesets: readonly MadeChangeset[] };
     for (const { id, items } of imported.changesets) {
       changesets.push(id);

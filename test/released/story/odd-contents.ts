@@ -3,7 +3,7 @@ const longestKey = `k${'ey.of-255_characters'.repeat(13)}`.slice(0, 255);
 const nested = (depth: number): unknown =>
   depth === 0 ? 'the bottom' : depth % 2 ? [nested(depth - 1)] : { a: nested(depth - 1) };
 
-/** Contents that code may mistake for something else. */
+/** Edge-case contents that code might mishandle. */
 export const oddContents: Readonly<Record<string, unknown>> = {
   'a.string': 'text',
   'an.empty-string': '',
@@ -44,7 +44,7 @@ export const oddContents: Readonly<Record<string, unknown>> = {
   constructor: 'a key that every object has',
 };
 
-/** A little less than the 1 MiB that a node takes unless told otherwise. */
+/** Slightly below the default content limit of 1 MiB. */
 export const large = (word: string) => ({
   rows: Array.from({ length: 20_000 }, (_, n) => `${word} ${n} of the large one, ${'x'.repeat(20)}`),
 });

@@ -7,7 +7,10 @@ export interface RepeatableRequest {
   readonly headers: Readonly<Record<string, string>>;
 }
 
-/** Requests with an Idempotency-Key. Sent again, also to a later build, each gets its first answer and changes nothing. */
+/**
+ * Sends requests with an Idempotency-Key. When retried, even against a later build, each gets its original response and
+ * changes nothing.
+ */
 export async function tellRepeats(teller: Storyteller, { anything }: ToldFirst): Promise<readonly RepeatableRequest[]> {
   const { id: projectId } = await teller.project('sent twice');
   const item = { projectId, key: 'together', operation: 'create', schemaId: anything, content: 1 };

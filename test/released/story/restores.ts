@@ -7,7 +7,7 @@ export interface ToldRestores {
   readonly schemaId: string;
 }
 
-/** A project, a user and a schema that were deleted and then restored. */
+/** Seeds a project, a user and a schema that were deleted and then restored. */
 export async function tellRestores(teller: Storyteller, { anything }: ToldFirst): Promise<ToldRestores> {
   const { id: projectId } = await teller.project('deleted by mistake');
   const { id: schemaId } = await teller.schema('deleted by mistake', { type: 'string' });

@@ -1,7 +1,7 @@
 import type { StoryApiKey, ToldFirst } from './first-routes';
 import type { MadeChangeset, MadeProject, Storyteller } from './storyteller';
 
-/** The value of `SECRETS_KEYS` with which the story's secrets are encrypted. */
+/** The `SECRETS_KEYS` value that the scenario's secrets are encrypted with. */
 export const storySecretsKeys = 'story:the-key-of-the-recorded-secrets-is-public';
 
 export interface ToldSecrets {
@@ -9,7 +9,7 @@ export interface ToldSecrets {
   readonly apiKeys: readonly StoryApiKey[];
 }
 
-/** Secrets that were rotated, deleted, never used, and set separately for an environment. */
+/** Seeds secrets that were rotated, deleted, never used, or set separately for an environment. */
 export async function tellSecrets(teller: Storyteller, { olga, anything }: ToldFirst): Promise<ToldSecrets> {
   const cellar = await teller.project('wine cellar');
   await teller.grant(cellar.id, olga, 'viewer');

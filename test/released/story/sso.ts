@@ -12,7 +12,7 @@ interface SsoUser {
 }
 
 export interface SsoCredentials {
-  /** The API token of each user, by the subject at the identity provider. */
+  /** Each user's API token, by their subject at the identity provider. */
   readonly apiTokens: { readonly developer: string; readonly operator: string; readonly leaver: string };
   /** Every refresh token that the identity provider has issued. */
   readonly refreshTokens: readonly string[];
@@ -37,7 +37,7 @@ async function signIn(sso: CompanyAccounts, login: string, browser = new PlainBr
   return { id: user.id, authorization, apiToken: created.body.token };
 }
 
-/** Signs in two days before the rest of the story, and is then removed at the identity provider. */
+/** Seeds a user who signs in two days before the rest of the scenario, and is then removed at the identity provider. */
 export async function tellLeaver(sso: CompanyAccounts): Promise<SsoUser> {
   sso.provider.accounts.set('leaver', { email: 'leaver@example.com', name: 'Lee Ver', groups: ['developers'] });
   const leaver = await signIn(sso, 'leaver');
@@ -45,7 +45,7 @@ export async function tellLeaver(sso: CompanyAccounts): Promise<SsoUser> {
   return leaver;
 }
 
-/** SSO users with roles from groups: a new one, a system administrator, a linked one, and one who has left. */
+/** Seeds SSO users with group roles: a new user, a system administrator, a linked user, and one who has left. */
 export async function tellSso(teller: Storyteller, sso: CompanyAccounts, leaver: SsoUser): Promise<ToldSso> {
   const { admin } = teller;
   await eventually('the node has noticed the removed user', async () => {
@@ -74,7 +74,7 @@ export async function tellSso(teller: Storyteller, sso: CompanyAccounts, leaver:
   const link = await sso.link(browser, password);
   if (!link.ok) throw new Error(`the account was not linked: ${await link.text()}`);
 
-  // One `cg login` has finished, and another has been allowed but not collected.
+  // One `cg login` has completed, and another has been authorized but not redeemed.
   const allowLogin = async (machine: string): Promise<string> => {
     const secret = randomBytes(32).toString('base64url');
     const code = hash('sha256', secret, 'hex').slice(0, 15);

@@ -7,7 +7,7 @@ export interface MadeProject extends Made {
   readonly apiKey: string;
 }
 
-/** What changesets, promotions and imports answer for each config that they changed. */
+/** The item that changesets, promotions and imports return for each changed config. */
 export interface ChangedConfig {
   readonly projectId: string;
   readonly key: string;
@@ -17,7 +17,7 @@ export interface MadeChangeset extends Made {
   readonly items: readonly ChangedConfig[];
 }
 
-/** An administrator who uses the node as people do, and remembers the newest version of each key that ever was. */
+/** Creates data through the API as an administrator, and tracks the latest version of every key that ever existed. */
 export class Storyteller {
   readonly #versions = new Map<string, Record<string, number>>();
 
@@ -29,7 +29,7 @@ export class Storyteller {
     return new Storyteller(admin);
   }
 
-  /** Sends a request that has to succeed, whatever version there is. */
+  /** Sends a request with `If-Match: *`, and throws if it fails. */
   async change<Body = void>(
     method: string,
     path: string,
@@ -72,7 +72,7 @@ export class Storyteller {
     this.note([{ projectId, key, version: (this.versionsIn(projectId)[key] ?? 0) + 1 }]);
   }
 
-  /** Resolves with the id of the changeset. */
+  /** Returns the ID of the changeset. */
   async changeset(title: string, items: readonly object[], more: object = {}): Promise<string> {
     const made = await this.change<MadeChangeset>('POST', '/v1/changesets', { title, items, ...more });
     this.note(made.items);
@@ -85,7 +85,7 @@ export class Storyteller {
     return made.id;
   }
 
-  /** For versions that the node created by itself, such as by a schedule or the rotation of a secret. */
+  /** Records versions that the node created itself, for example through a schedule or a secret rotation. */
   async noteCurrentVersions(projectId: string): Promise<void> {
     const path = `/v1/projects/${projectId}/configs?limit=200`;
     const { items } = await this.admin.ask<{ items: readonly ChangedConfig[] }>('GET', path);

@@ -12,14 +12,14 @@ interface MadeToken {
 const makeToken = (client: ApiClient, userId: string, body: object): Promise<MadeToken> =>
   client.ask('POST', `/v1/users/${userId}/tokens`, body);
 
-/** Sends a request as a program does. */
+/** Sends a request with an API token. */
 async function useToken(url: string, token: string, method: string, path: string, body?: unknown): Promise<void> {
   const headers = { authorization: `Bearer ${token}`, 'if-match': '*' };
   const { status, body: answer } = await new ApiClient(url).send(method, path, body, headers);
   if (status >= 300) throw new Error(`${method} ${path} with a token: ${status} ${JSON.stringify(answer)}`);
 }
 
-/** A token that ends after a day, told two days before the rest. */
+/** Seeds an API token that expires after a day. Runs two days before the rest of the scenario. */
 export async function tellTokenOfOneDay({ admin }: Storyteller): Promise<string> {
   const { id } = await admin.ask<{ id: string }>('GET', '/v1/auth/me');
   const { token } = await makeToken(admin, id, { name: 'only for a day', expiresInDays: 1 });
@@ -28,7 +28,7 @@ export async function tellTokenOfOneDay({ admin }: Storyteller): Promise<string>
   return token;
 }
 
-/** Tokens of two users: limited ones, one of all projects, and one that was revoked. Resolves with what programs send. */
+/** Seeds API tokens for two users: restricted, unrestricted and revoked. Returns the token values. */
 export async function tellTokens(
   teller: Storyteller,
   { admin: adminId, olga: olgaId }: ToldFirst,
@@ -55,9 +55,9 @@ export async function tellTokens(
   return [pipeline, reader, revoked, hers].map(({ token }) => token);
 }
 
-/** The node writes down a moment later on which day a token was used. */
+/** The node records a token's last-used date after a short delay. */
 const untilUsesAreNoted = (admin: ApiClient, userId: string, tokens: number): Promise<true> =>
-  eventually('the use of each token is on record', async () => {
+  eventually('the use of each token is recorded', async () => {
     const path = `/v1/users/${userId}/tokens`;
     const { items } = await admin.ask<{ items: readonly { lastUsedOn: string | null }[] }>('GET', path);
     return items.filter(({ lastUsedOn }) => lastUsedOn !== null).length === tokens;

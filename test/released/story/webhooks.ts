@@ -16,13 +16,13 @@ interface Delivery extends Made {
 
 export interface ToldWebhook extends Made {
   readonly projectId: string;
-  /** With which its messages are signed: the newest first. */
+  /** The signing secrets, newest first. */
   readonly secrets: readonly string[];
   /** A delivery whose details are recorded too. */
   readonly deliveryId?: string;
 }
 
-/** Servers on loopback that webhooks call: one takes every message, one fails, and one wants no more. */
+/** Webhook receivers on loopback: one accepts every message, one fails, and one returns 410 Gone. */
 export class Receivers {
   private constructor(
     readonly taking: WebhookReceiver,
@@ -54,13 +54,13 @@ const create = async (
   return { id, projectId, secrets: [secret] };
 };
 
-/** The node writes down its progress every ten seconds. */
+/** The node records its progress every ten seconds. */
 const untilOnRecord = (
   { admin }: Storyteller,
   { projectId, id }: ToldWebhook,
   isIt: (deliveries: readonly Delivery[]) => boolean,
 ): Promise<readonly Delivery[]> =>
-  eventually('the deliveries are on record', async () => {
+  eventually('the deliveries are recorded', async () => {
     const path = `${hooksOf(projectId)}/${id}/deliveries`;
     const { items } = await admin.ask<{ items: readonly Delivery[] }>('GET', path);
     return isIt(items) ? items : undefined;
@@ -70,8 +70,8 @@ const untilAttempts = (teller: Storyteller, webhook: ToldWebhook, attempts: numb
   untilOnRecord(teller, webhook, (deliveries) => deliveries.some((delivery) => delivery.attempts >= attempts));
 
 /**
- * A webhook that nobody answers, told two days before the rest. Its third attempt is made then, and the fourth would come
- * half an hour later: the answers stay the same for as long.
+ * Seeds a webhook whose receiver always fails, two days before the rest of the scenario. Its third attempt happens
+ * during the rest, and the fourth is due half an hour later, so the responses are stable until then.
  */
 export async function tellUnheardWebhook(teller: Storyteller, { failing }: Receivers): Promise<ToldWebhook> {
   const { id: projectId } = await teller.project('unheard');
@@ -81,7 +81,7 @@ export async function tellUnheardWebhook(teller: Storyteller, { failing }: Recei
   return webhook;
 }
 
-/** Webhooks that were delivered to, disabled by people and by their receivers, given another secret, and deleted. */
+/** Seeds webhooks that were delivered to, disabled by a user or by their receiver, given a new secret, and deleted. */
 export async function tellWebhooks(
   teller: Storyteller,
   { anything }: ToldFirst,
@@ -101,7 +101,7 @@ export async function tellWebhooks(
   await teller.change('DELETE', of(deleted));
   const left = await create(teller, projectId, gone, { events: ['webhook.disabled'] });
   await teller.change('POST', of(left, '/test'));
-  await taking.until('the webhook that was disabled', ({ event }) => event.type === 'webhook.disabled');
+  await taking.until('the webhook.disabled event', ({ event }) => event.type === 'webhook.disabled');
 
   await teller.create(projectId, 'front-page', anything, 1);
   await teller.changeset('The evening edition', [
@@ -116,13 +116,13 @@ export async function tellWebhooks(
   const deliveries = await untilOnRecord(teller, told, isAllDelivered);
   const first = deliveries.at(-1);
   await teller.change('POST', of(told, `/deliveries/${first?.id}/redeliver`));
-  await taking.until('the first message again', () => taking.received.filter(({ id }) => id === first?.id).length > 1);
+  await taking.until('the redelivered message', () => taking.received.filter(({ id }) => id === first?.id).length > 1);
   await untilOnRecord(teller, told, isAllDelivered);
   await untilAttempts(teller, unheard, 3);
   return [{ ...told, secrets: [secret, ...told.secrets] }, paused, deleted, left, unheard];
 }
 
-/** A chat webhook that has delivered one message. Its URL is a credential. */
+/** Seeds a chat webhook that has delivered one message. Its URL is a credential. */
 export async function tellChatWebhook(
   teller: Storyteller,
   projectId: string,

@@ -24,7 +24,7 @@ describe('ADMIN_PASSWORD with AUTH_RULES=strict', () => {
     'fails startup for %j, without echoing the password',
     async (password) => {
       const refusal = await starting(password).catch((error: Error) => error.message);
-      expect(refusal).toMatch(/^ADMIN_PASSWORD: got a password that .*; (it takes|expected) 12 to 128 characters/);
+      expect(refusal).toMatch(/^ADMIN_PASSWORD: got a password that .*; expected 12 to 128 characters/);
       expect(refusal).not.toContain(password);
       await starting(password, 'standard');
     },
@@ -34,7 +34,7 @@ describe('ADMIN_PASSWORD with AUTH_RULES=strict', () => {
     const environment = { adminPassword: null, authRules: 'strict', dataDir: '/nowhere' } as Environment;
     const { service } = new ProposingNode();
     await expect(firstAdminOf(service, environment).perform()).rejects.toThrow(
-      /^ADMIN_PASSWORD: got no value; (it takes|expected)/,
+      /^ADMIN_PASSWORD: got no value; expected/,
     );
   });
 

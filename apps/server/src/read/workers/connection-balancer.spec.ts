@@ -48,7 +48,7 @@ describe('ConnectionBalancer', () => {
 
   it('survives accept errors and throttles the warning', async () => {
     for (let n = 0; n < 3; n++) server.emit('error', Object.assign(new Error('accept ENOBUFS'), { syscall: 'accept' }));
-    expect(told).toEqual(['a connection was lost before it was taken: accept ENOBUFS']);
+    expect(told).toEqual(['failed to accept a connection: accept ENOBUFS']);
     expect(await come(3)).toEqual([1, 1, 1]);
   });
 
