@@ -81,7 +81,7 @@ describeUnless(withoutTools('bash', 'curl', 'npm'), 'the package', () => {
 
     it('shuts down gracefully when npx gets SIGTERM', async () => {
       await installed.stop();
-      expect(installed.output).toMatch(/the node has stopped after/);
+      expect(installed.output).toMatch(/shutdown completed in/);
       expect(await installed.isReady()).toBe(false);
     });
 
@@ -114,6 +114,6 @@ describeUnless(withoutTools('bash', 'npm'), 'npm ci in a checkout', () => {
   it('is all that npm start needs', async () => {
     await checkout.start(`env DATA_DIR=${join(checkout.folder, 'data')} npm start --prefix ${root}`);
     await checkout.stop();
-    expect(checkout.output).toMatch(/"the node serves"[^]*the node has stopped after/);
+    expect(checkout.output).toMatch(/"node is ready to serve"[^]*shutdown completed in/);
   });
 });

@@ -16,8 +16,11 @@ const placeholders: Readonly<Record<string, string>> = {
   PROJECT_ID: `$(cg project list -o json | node -p 'JSON.parse(fs.readFileSync(0)).find(({ name }) => name === process.env.CG_PROJECT).id')`,
 };
 
-/** A stream can send this at any time, so it is kept out of the documented output. */
-const heartbeat = /^: .*\nage: \d+\nid: \d+\n\n/gm;
+/**
+ * Output that is kept out of the guides because it varies between runs: stream heartbeats, and the reminder to
+ * promote, which lists environments in no fixed order.
+ */
+const unstableOutput = /^: .*\nage: \d+\nid: \d+\n\n|^Not yet promoted to any environment .*\n/gm;
 
 export const readGuide = (path: string): string => readFileSync(join(root, path), 'utf8');
 
@@ -95,7 +98,7 @@ export class GuideReader {
     const outputs = (await this.run([...before, ...started, ...collected, ...after])).slice(before.length);
     const actual = steps.map((_, index) =>
       replaceWords(
-        `${outputs[index]}${outputs[steps.length + index]}`.replace(heartbeat, ''),
+        `${outputs[index]}${outputs[steps.length + index]}`.replace(unstableOutput, ''),
         portPairs.map(([fixed, free]) => [`:${free}`, `:${fixed}`]),
       ),
     );

@@ -49,7 +49,7 @@ describe('apply --base, in a pipeline', () => {
     expect(await applySince(second)).toMatchObject({
       code: 0,
       out: both,
-      err: like(/old was changed on the server alone/),
+      err: like(/Skipped old: it was only changed on the server/),
     });
     expect([await portOf('web'), await portOf('mail'), await portOf('old')]).toEqual(['3', '3', '9']);
     // Rerun the job.
@@ -58,7 +58,7 @@ describe('apply --base, in a pipeline', () => {
     await commit();
     expect(await applySince(third)).toMatchObject({
       code: 1,
-      err: like(/neither what the base has nor what the files have/),
+      err: like(/matches neither the base nor the files/),
     });
     expect(await portOf('old')).toBe('9');
     expect(await applySince('0123456')).toMatchObject({ code: 2, err: like(/fetch-depth: 0/) });
@@ -96,7 +96,7 @@ describe('apply --base, in a pipeline', () => {
 
     shell.write('configs/web.json', '{"port": 2}');
     const second = await commit();
-    const difference = `~~~diff\n~ web\n    /port 1 → 2\n${project.name} would take this.\n\n~~~\n`;
+    const difference = `~~~diff\n~ web\n    /port 1 → 2\nDry run: the changes are valid for ${project.name}.\n\n~~~\n`;
     const link = '[Full diff](https://example.com/shop/configs/actions/runs/5)\n';
     expect(await show()).toEqual({ code: 0, out: `<!-- configs -->\n${difference}${link}`, err: '' });
     expect(shell.read('summary')).toBe(difference);
@@ -114,7 +114,7 @@ describe('apply --base, in a pipeline', () => {
     shell.write('configs/mail.json', '{"port": 3}');
     rmSync(join(shell.folder, 'configs', 'old.json'));
     await commit();
-    const all = '~ mail\n    /port 1 → 3\n- old  (no file any more)\n    - {"port":1}\n~ web\n    /port 2 → 3\n';
+    const all = '~ mail\n    /port 1 → 3\n- old  (file removed)\n    - {"port":1}\n~ web\n    /port 2 → 3\n';
     expect(await apply(refused)).toMatchObject({ code: 0, out: all });
     // A diff that is too long for a comment is complete in the job summary.
     shell.write('configs/many.json', manyOf(2));
