@@ -150,7 +150,7 @@ describeUnless(withoutAccounts(), 'an operator who follows the manual', () => {
     await untilVoter(left.number, lost.id);
     await lost.lose();
     const [looked, done] = await session.recover(left);
-    expect(looked).toContain('Nothing was changed. To go on:');
+    expect(looked).toContain('Nothing was changed. To proceed, run:');
     expect(done).toContain(`Done. ${left.id} is the only voter of the new cluster`);
     await left.start();
     expect(await session.port(left.number, 9004)).toBe(9004);

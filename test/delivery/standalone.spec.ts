@@ -68,7 +68,7 @@ describeUnless(lacking, 'the standalone cg binary, without Node installed', () =
     const service = 'read -r line < app.yaml; echo "$line"; exit 3';
     expect(await cg('agent', ...given, '--', 'sh', '-c', service)).toEqual({
       ...{ code: 3, out: 'port: 8443\n' },
-      err: like(/Listens at 127[^]*Follows 1 config/),
+      err: like(/Listening on 127[^]*Watching 1 config/),
     });
   });
 

@@ -165,13 +165,13 @@ describe("the Dockerfile's commands, run in a clean directory", () => {
       const env = variables(await freePort());
       const container = await started(env);
       expect(probe(env)).toMatchObject({ status: 0, stdout: '200 {"status":"ok"}\n' });
-      expect(probe(env, '/ready').stdout).toMatch(/^200 .*PostgreSQL answers/);
+      expect(probe(env, '/ready').stdout).toMatch(/^200 .*PostgreSQL is reachable/);
       expect(probe(env, '/nowhere').status).toBe(1);
       const console = await servedConsole(`http://127.0.0.1:${env['PORT']}`);
       expect([console.length > 2, ...new Set(console)]).toEqual([true, 200]);
       container.kill('SIGTERM');
       expect(await once(container, 'exit')).toEqual([0, null]);
-      expect(probe(env)).toMatchObject({ status: 1, stdout: expect.stringContaining('no answer') as string });
+      expect(probe(env)).toMatchObject({ status: 1, stdout: expect.stringContaining('no response') as string });
     },
   );
 

@@ -107,7 +107,7 @@ describeUnless(withoutRedis, 'Redis with TLS and the documented ACL users', () =
     await redis.client.config('SET', 'maxmemory', '1');
     try {
       await world.aConfig(project, schema, 'app', 'a content that no log may hold');
-      await eventually(() => /OOM .*the mirror could not be written/.test(node.output));
+      await eventually(() => /OOM .*could not write the Redis mirror/.test(node.output));
       expect(node.output).not.toContain('a content that no log may hold');
     } finally {
       await redis.client.config('SET', 'maxmemory', '0');
@@ -142,7 +142,7 @@ describeUnless(withoutRedis, 'Redis with TLS and the documented ACL users', () =
     connections.onApplicationBootstrap();
     await eventually(() => connections.limits?.isAway === true && told.length > 0);
     connections.onModuleDestroy();
-    expect(JSON.stringify(told)).toMatch(/Redis is away/);
+    expect(JSON.stringify(told)).toMatch(/Redis is unavailable/);
     expect(JSON.stringify(told)).not.toContain(password);
   });
 });

@@ -183,7 +183,7 @@ export class Rotation<Node extends RotatedNode> {
 
   /** Changes the files, and waits until every node has logged the reload. */
   async #taken(give: () => Promise<void>): Promise<void> {
-    const line = 'RAFT_TLS_CERT: a new certificate is used';
+    const line = 'RAFT_TLS_CERT: loaded a new certificate';
     const count = ({ log }: Node): number => log.split(line).length;
     const before = this.cluster.nodes.map((node) => ({ node, lines: count(node) }));
     await give();
