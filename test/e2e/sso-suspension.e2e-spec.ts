@@ -1,5 +1,9 @@
+import { ModuleRef } from '@nestjs/core';
 import { PinoLogger } from 'nestjs-pino';
 import { createHash, randomBytes } from 'node:crypto';
+import { AccountCheck } from '../../apps/server/src/accounts/account-check';
+import { AccountRenewals } from '../../apps/server/src/accounts/account-renewals';
+import { AccountsModule } from '../../apps/server/src/accounts/accounts.module';
 import { AccountsService } from '../../apps/server/src/accounts/accounts.service';
 import { refuseAccount } from '../../apps/server/src/accounts/commands/refuse-account.command';
 import { signIn } from '../../apps/server/src/accounts/commands/sign-in.command';
@@ -140,13 +144,6 @@ describe('with rotating refresh tokens, and groups in userinfo', () => {
     expect([storedToken(), await sso.accessOf(user)]).toEqual(['', noAccess]);
   });
 
-  it('suspends an account that keeps getting 503 while the provider confirms others', async () => {
-    const [failing] = [await sso.aUser(), await sso.aUser()];
-    failFor([failing], 'token', unavailable);
-    await sso.pass(30);
-    expect(await sso.accessOf(failing)).toEqual(noAccess);
-  });
-
   it('suspends a user whose refresh token cannot be decrypted, until the key is back', async () => {
     const user = await sso.aUser();
     const warn = jest.spyOn(PinoLogger.prototype, 'warn');
@@ -275,5 +272,34 @@ describe('with rotating refresh tokens, and groups in userinfo', () => {
     for (const { login } of leavers) sso.provider.accounts.delete(login);
     await sso.pass(20, 2);
     for (const leaver of leavers) expect((await sso.accessOf(leaver)).console).toBe(401);
+  });
+});
+
+describe('at the worst timing', () => {
+  useProvider({ ...providerProfiles.gitlab, scopes: providerProfiles.okta.scopes });
+
+  it('suspends an account that alone keeps getting 503 within 20 minutes', async () => {
+    // The other account has just been confirmed when the failures begin.
+    const healthy = await sso.aUser();
+    await sso.pass(1);
+    const failing = await sso.aUser();
+    failFor([failing], 'token', unavailable);
+    await sso.pass(20);
+    expect([await sso.accessOf(failing), await sso.accessOf(healthy)]).toEqual([noAccess, fullAccess]);
+  });
+
+  it('removes unreadable groups within 20 minutes although the leader changes', async () => {
+    const user = await sso.aUser({ groups: ['operators'] });
+    failFor([user], 'userinfo', unavailable);
+    await sso.pass(14);
+    expect(await sso.isAdmin(user)).toBe(true);
+    // A new leader has the replicated state, and nothing that the old one kept in memory.
+    const { app } = sso.world;
+    const module = app.select(AccountsModule).get(ModuleRef, { strict: true });
+    const [check, renewals] = [await module.create(AccountCheck), await module.create(AccountRenewals)];
+    jest.spyOn(app.get(AccountCheck), 'run').mockImplementation(check.run.bind(check));
+    jest.spyOn(app.get(AccountRenewals), 'checkDueAccounts').mockImplementation(() => renewals.checkDueAccounts());
+    await sso.pass(6);
+    expect([await sso.accessOf(user), await sso.isAdmin(user)]).toEqual([fullAccess, false]);
   });
 });

@@ -44,8 +44,6 @@ export class AccountCheck {
   /** When the provider last confirmed any account. */
   #confirmedAt = 0;
   #outageProbe: { readonly at: number; readonly outage: Promise<ProviderFailure | undefined> } | undefined;
-  /** Per user: when their groups first became unreadable, and the provider session stored by the last such check. */
-  readonly #unreadableGroups = new Map<string, { readonly since: number; readonly askedAt: string }>();
 
   constructor(
     private readonly consensus: ConsensusService,
@@ -113,7 +111,7 @@ export class AccountCheck {
   }
 
   async #confirm(
-    { userId, askedAt }: ProviderSessionEntity,
+    { userId, askedAt, refusedAt: failingSince }: ProviderSessionEntity,
     { refreshToken, groups, failure, areGroupsUnreadable }: Extract<Renewal, { outcome: 'confirmed' }>,
   ): Promise<ProviderFailure | undefined> {
     this.#confirmedAt = this.consensus.now;
@@ -121,8 +119,11 @@ export class AccountCheck {
     const renewed = { userId, askedAt, token: this.accounts.sealToken(refreshToken) };
     const { result } = await retry(() => this.consensus.executeAsSystem(renewAccount, renewed));
     if (result.askedAt === null) return failure;
-    if (!areGroupsUnreadable) this.#unreadableGroups.delete(userId);
-    const isOverdue = areGroupsUnreadable && this.#noteUnreadableGroups(userId, askedAt, result.askedAt) >= graceMs;
+    if (areGroupsUnreadable && this.#canRecordFailures) {
+      const failed = { ...renewed, askedAt: result.askedAt, ...(failingSince !== null && { failingSince }) };
+      await retry(() => this.consensus.executeAsSystem(noteFailedCheck, failed));
+    }
+    const isOverdue = areGroupsUnreadable && this.#isGraceOver(failingSince);
     const provided = { groups: isOverdue ? [] : groups, adminGroup: this.environment.oidcAdminGroup };
     if (isOverdue && !hasGroups(this.consensus.state, userId, provided))
       this.logger.warn({ userId, ...failure }, "removing the user's groups until they can be read again");
@@ -135,13 +136,13 @@ export class AccountCheck {
     return failure;
   }
 
-  /** Returns how long the groups have been unreadable. A sign-in or a check by another leader resets the clock. */
-  #noteUnreadableGroups(userId: string, previousAskedAt: string, askedAt: string): number {
-    const { now } = this.consensus;
-    const previous = this.#unreadableGroups.get(userId);
-    const since = previous?.askedAt === previousAskedAt ? previous.since : now;
-    this.#unreadableGroups.set(userId, { since, askedAt });
-    return now - since;
+  /** False during a rolling upgrade, while older nodes could not apply the command. */
+  get #canRecordFailures(): boolean {
+    return this.consensus.state.clusterVersion >= (noteFailedCheck.since ?? 1);
+  }
+
+  #isGraceOver(failingSince: string | null): boolean {
+    return failingSince !== null && this.consensus.now - Date.parse(failingSince) >= graceMs;
   }
 
   async #noteFailure(
@@ -150,15 +151,15 @@ export class AccountCheck {
     token: string,
     failure: ProviderFailure,
   ): Promise<ProviderFailure> {
-    const { state, now } = this.consensus;
+    const { now } = this.consensus;
     // During a rolling upgrade the first failure cannot be recorded, so only the last confirmation counts.
-    const canNote = state.clusterVersion >= (noteFailedCheck.since ?? 1);
+    const canNote = this.#canRecordFailures;
     if (canNote && (!session?.refusedAt || token !== session.token)) {
       const noted = { userId, askedAt: session?.askedAt ?? null, token };
       await retry(() => this.consensus.executeAsSystem(noteFailedCheck, noted));
     }
     if (!session || isSuspended(this.consensus.state, userId)) return failure;
-    const isGraceOver = !canNote || (session.refusedAt !== null && now - Date.parse(session.refusedAt) >= graceMs);
+    const isGraceOver = !canNote || this.#isGraceOver(session.refusedAt);
     if (isGraceOver && now - Date.parse(session.askedAt) >= maxUnconfirmedMs)
       await this.#suspend(session, 'unconfirmed', failure);
     return failure;

@@ -68,10 +68,9 @@ export class AccountRenewals implements LeaderTask, OnModuleInit, OnModuleDestro
   }
 
   async #runRound(): Promise<void> {
-    const queue = this.#dueUserIds().values();
     const endsAt = performance.now() + maxRoundMs;
     const failures: ProviderFailure[] = [];
-    const work = async (): Promise<void> => {
+    const work = async (queue: Iterable<string>): Promise<void> => {
       for (const userId of queue) {
         // If two nodes present the same refresh token, the provider treats it as stolen.
         if (this.#isStopped || this.consensus.status().role !== 'leader' || performance.now() > endsAt) return;
@@ -79,7 +78,10 @@ export class AccountRenewals implements LeaderTask, OnModuleInit, OnModuleDestro
         if (failure) failures.push(failure);
       }
     };
-    await Promise.all(Array.from({ length: concurrency }, work));
+    const due = this.#dueUserIds().values();
+    await Promise.all(Array.from({ length: concurrency }, () => work(due)));
+    // Only a check of another account shows whether the provider is down or fails for these accounts alone.
+    if (failures.some(({ isOutage }) => isOutage)) await work(this.#healthyUserIds().slice(0, 1));
     const [first] = failures;
     if (first)
       this.logger.warn({ accounts: failures.length, ...first }, 'SSO account checks failed and will be retried');
@@ -109,6 +111,14 @@ export class AccountRenewals implements LeaderTask, OnModuleInit, OnModuleDestro
       if (now - checkedAt >= intervalMs) due.set(userId, checkedAt);
     }
     return [...due].sort(([, one], [, other]) => one - other).map(([userId]) => userId);
+  }
+
+  #healthyUserIds(): readonly string[] {
+    const { state } = this.consensus;
+    return [...state.of(providerSessions).all()]
+      .filter(({ userId, token, refusedAt }) => token !== '' && refusedAt === null && !this.#failedAt.has(userId))
+      .map(({ userId }) => userId)
+      .filter((userId) => hasAccount(state, userId) && !isSuspended(state, userId));
   }
 
   /** Returns Infinity if checking the account could not change anything. */

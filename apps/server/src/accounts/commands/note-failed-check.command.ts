@@ -8,6 +8,8 @@ export interface NoteFailedCheck {
   readonly askedAt: string | null;
   /** The encrypted refresh token for the next attempt; empty if there is none. */
   readonly token: string;
+  /** Carries the start of the failures across a renewal that succeeded but could not read the groups. */
+  readonly failingSince?: string;
 }
 
 /** Records when checks of an account began to fail, so that a leader change does not restart the grace period. */
@@ -17,12 +19,12 @@ export const noteFailedCheck = defineCommand<NoteFailedCheck, null>({
   since: 4,
   requires: theSystem,
   isAudited: false,
-  apply(state, { userId, askedAt, token }, { at, index: modIndex }) {
+  apply(state, { userId, askedAt, token, failingSince }, { at, index: modIndex }) {
     const session = state.of(providerSessions).get(userId);
     if (!state.of(users).get(userId) || (session?.askedAt ?? null) !== askedAt) return null;
     state
       .of(providerSessions)
-      .put({ userId, token, askedAt: askedAt ?? at, refusedAt: session?.refusedAt ?? at, modIndex });
+      .put({ userId, token, askedAt: askedAt ?? at, refusedAt: session?.refusedAt ?? failingSince ?? at, modIndex });
     return null;
   },
   audit: ({ userId }) => ({ subject: { type: 'user', id: userId }, summary: 'note a failed check of the SSO account' }),
