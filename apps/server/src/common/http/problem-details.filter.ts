@@ -7,6 +7,7 @@ import { limitErrors } from '../problems/input-errors';
 import type { ProblemCode } from '../problems/problems';
 import { problems } from '../problems/problems';
 import { describeErrors, Rejected } from '../problems/rejected';
+import { inCurrentWording } from '../problems/released-messages';
 import type { RejectionDetail } from '../problems/rejected';
 import { namesOf } from './middleware/access-log.middleware';
 import { allowedMethods } from './allowed-methods';
@@ -43,8 +44,11 @@ export function problemDocument(
 ): ProblemDocument {
   const code: ProblemCode = rejection.code === 'schema-changed' ? 'overloaded' : rejection.code;
   const { title, explanation, status } = problems[code];
-  const { detail, currentVersion, breaks, hidden, changesets, failedPrecondition } = rejection.detail;
-  const errors = rejection.detail.errors && limitErrors(rejection.detail.errors);
+  const { currentVersion, breaks, hidden, changesets, failedPrecondition } = rejection.detail;
+  const detail = rejection.detail.detail && inCurrentWording(rejection.detail.detail);
+  const errors =
+    rejection.detail.errors &&
+    limitErrors(rejection.detail.errors).map((error) => ({ ...error, message: inCurrentWording(error.message) }));
   return {
     type: `/problems/${code}`,
     title,
