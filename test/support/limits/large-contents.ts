@@ -38,6 +38,8 @@ export const contentShapes = {
     below(size, `[${variant},${repeated(countOf(size, 20), () => '{"$secret":"short"}')}]`),
   'many references to a long secret': (size, variant) =>
     `[${variant},${repeated(countOf(size, 19), () => '{"$secret":"long"}')}]`,
+  'many short fields, each with an override': (size, variant) =>
+    `{${repeated(countOf(size, 10), (index) => `"${index.toString(36)}_":${variant}`)}}`,
   'deep nesting over many numbers': (size, variant) => deep(`[${repeated(countOf(size, 2), () => String(variant))}]`),
   'deep nesting over a string of many lines': (size, variant) =>
     deep(`["${`${variant}\\n`.repeat(countOf(size, 3))}"]`),

@@ -134,6 +134,8 @@ export class SchemaImpact {
     for (const { schemaId, bundle } of affected) {
       for (const all of this.#chunks(schemaId, since)) {
         const chunk = all.filter(audience.isChecked);
+        // Sizing the chunk has resolved its secrets once already.
+        await setImmediate();
         for (const part of this.#filled.partsOf(chunk, { schemaId, bundle }, audience)) {
           let at = 0;
           while (at < part.configs.length) {

@@ -11,9 +11,9 @@ it('lists more than 10,000 overrides if they fit, and combines them otherwise', 
   expect(mergeTexts({ ...texts, maxBytes: 1024 }).kept).toMatchObject([{ pointer: '', combines: 10_001 }]);
 });
 
-it('handles more overrides than the argument limit of a function call', () => {
+it('handles more overrides than the argument limit of a function call', async () => {
   const report = new OverrideReport(new ResponseBudget(Infinity));
   const overrides = Array.from({ length: 150_000 }, () => ({ pointer: '/a' }));
-  report.add('app', overrides, []);
+  await report.add('app', overrides, []);
   expect(report.kept.length).toBe(150_000);
 });

@@ -1,4 +1,7 @@
 import type { ResponseBudget } from '../common/http/response-budget';
+import { bytesOf } from '../common/http/response-budget';
+import { mapInSlices } from '../common/slices';
+import { toBatches } from './merge/merge-reply';
 import type { OverrideText, OverrideView } from './merge/merge-texts';
 import { viewOf } from './merge/merge-texts';
 
@@ -11,22 +14,31 @@ export class OverrideReport {
 
   constructor(private readonly budget: ResponseBudget) {}
 
-  add(key: string, kept: readonly OverrideText[], ended: readonly OverrideText[]): void {
+  async add(key: string, kept: readonly OverrideText[], ended: readonly OverrideText[]): Promise<void> {
     // Avoid `push(...list)`: the list can exceed the argument limit of a function call.
-    for (const override of this.#fit(key, kept)) this.kept.push(override);
-    for (const override of this.#fit(key, ended)) this.ended.push(override);
+    for (const override of await this.#fit(key, kept)) this.kept.push(override);
+    for (const override of await this.#fit(key, ended)) this.ended.push(override);
   }
 
   /**
    * Drops the values first, then the pointers, until the list fits. Every config with overrides keeps at least one
    * entry.
    */
-  #fit(key: string, overrides: readonly OverrideText[]): readonly OverrideOfConfig[] {
+  async #fit(key: string, overrides: readonly OverrideText[]): Promise<readonly OverrideOfConfig[]> {
     if (overrides.length === 0) return [];
-    const complete = overrides.map((override) => ({ key, ...viewOf(override) }));
-    if (this.budget.trySpend(complete)) return complete;
-    const pointers = overrides.map(({ pointer, combines }) => ({ key, pointer, combines, isCut: true as const }));
-    if (this.budget.trySpend(pointers)) return pointers;
+    const formats: readonly ((override: OverrideText) => OverrideOfConfig)[] = [
+      (override) => ({ key, ...viewOf(override) }),
+      ({ pointer, combines }) => ({ key, pointer, combines, isCut: true }),
+    ];
+    for (const format of formats) {
+      let bytes = 0;
+      const batches = await mapInSlices(toBatches(overrides), (batch) => {
+        const entries = batch.map(format);
+        bytes += bytesOf(entries);
+        return entries;
+      });
+      if (this.budget.trySpendBytes(bytes)) return batches.flat();
+    }
     return [{ key, pointer: '', combines: overrides[0]?.combines ?? overrides.length, isCut: true }];
   }
 }

@@ -116,7 +116,8 @@ export class PromotionsService {
     const base = versions(key, baseVersion)?.content ?? null;
     const budget = new ResponseBudget(this.settings.maxResponseBytes);
     budget.spend([new JsonText(content), new JsonText(base ?? 'null')]);
-    return (await this.texts.merge({ base, own: content, maxBytes: budget.remaining })).kept.map(viewOf);
+    const { kept } = await this.texts.merge({ base, own: content, maxBytes: budget.remaining });
+    return mapInSlices(kept, viewOf);
   }
 
   #environment(projectId: string): EnvironmentEntity {
@@ -129,7 +130,7 @@ export class PromotionsService {
     report?: OverrideReport,
   ): AsyncGenerator<WantedChange, void> {
     for await (const { key, change, kept, ended } of this.changes.of(plan, wanted, this.settings.maxResponseBytes)) {
-      report?.add(key, kept, ended);
+      await report?.add(key, kept, ended);
       if (change) yield change;
     }
   }

@@ -6,7 +6,7 @@ import { describeErrors, reject, Rejected } from '../common/problems/rejected';
 import { ErrorList, mostErrors } from '../common/problems/input-errors';
 import { ConsensusService } from '../consensus/consensus.service';
 import type { ValidationError, Verdict } from '../schemas/validation/validation.types';
-import { mayRefer, placesOfSecrets, referencesIn, secretsIn, withValues } from './secret-references';
+import { mayRefer, placesOfSecrets, secretsIn, withValues } from './secret-references';
 import { knowsSecrets, secretOf } from './secret.rules';
 import { SecretValues } from './secret-values';
 
@@ -30,12 +30,13 @@ export class CheckedSecrets {
     const { state } = this.consensus;
     if (!mayRefer(content) || !knowsSecrets(state, projectId)) return undefined;
     const missing = new ErrorList();
-    missing.addAll(this.#missingSecrets(projectId, content));
+    const names = secretsIn(content);
+    missing.addAll(this.#missingSecrets(projectId, content, names));
     if (!missing.isEmpty) {
       const errors = missing.isFull ? missing.toUnfinishedArray() : missing.toArray();
       reject('content-invalid', { detail: describeErrors(errors), errors });
     }
-    const versions = secretsIn(content).map((name) => [name, secretOf(state, projectId, name)?.version] as const);
+    const versions = names.map((name) => [name, secretOf(state, projectId, name)?.version] as const);
     return {
       text: this.values.fillText(state, projectId, content),
       secrets: JSON.stringify(Object.fromEntries(versions)),
@@ -55,7 +56,7 @@ export class CheckedSecrets {
     if (!mayRefer(content) || !knowsSecrets(state, projectId)) return validate(new JsonText(content));
     const checked = await validate(new JsonText(withValues(content, () => 'a secret')));
     const secrets = secretsAt(content, checked.errors);
-    const errors = this.#missingSecrets(projectId, content);
+    const errors = this.#missingSecrets(projectId, content, secretsIn(content));
     // A truncated pointer may also cover other values. Their errors do not change with a different placeholder.
     const isAmbiguous = ({ pointer }: ValidationError): boolean => secrets.has(pointer) && pointer.endsWith('…');
     const repeated = checked.errors.some(isAmbiguous)
@@ -68,14 +69,10 @@ export class CheckedSecrets {
   }
 
   /** Returns errors for references to nonexistent secrets, up to one more than a response can list. */
-  #missingSecrets(projectId: string, content: string): ValidationError[] {
-    const known = new Set<string>();
-    const exists = (name: string): boolean => {
-      if (!known.has(name) && secretOf(this.consensus.state, projectId, name)) known.add(name);
-      return known.has(name);
-    };
+  #missingSecrets(projectId: string, content: string, names: readonly string[]): ValidationError[] {
+    const exists = (name: string): boolean => secretOf(this.consensus.state, projectId, name) !== undefined;
     // Finding pointers costs more than finding names, and most contents have no missing secrets.
-    if (!some(referencesIn(content), (name) => !exists(name))) return [];
+    if (names.every(exists)) return [];
     const errors: ValidationError[] = [];
     for (const { pointer, name } of placesOfSecrets(content)) {
       if (exists(name)) continue;
@@ -87,11 +84,6 @@ export class CheckedSecrets {
     }
     return errors;
   }
-}
-
-function some<Item>(items: Iterable<Item>, test: (item: Item) => boolean): boolean {
-  for (const item of items) if (test(item)) return true;
-  return false;
 }
 
 /** Maps the pointers of these errors to the secrets at those locations. */

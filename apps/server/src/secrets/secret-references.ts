@@ -18,20 +18,26 @@ export function secretsIn(content: string): readonly string[] {
 }
 
 /** Yields the name of every reference, including duplicates. */
-export function* referencesIn(content: string): Generator<string, void> {
-  for (const [, written = ''] of content.matchAll(reference)) yield nameIn(written);
-}
+export const referencesIn = (content: string): readonly string[] =>
+  splitAtReferences(content)
+    .filter((_part, index) => index % 2 === 1)
+    .map(nameIn);
+
+/** Returns text and encoded names in turn. With thousands of references, this is faster than `replaceAll`. */
+const splitAtReferences = (content: string): string[] => content.split(reference);
 
 /** Replaces each reference in canonical JSON with its value. */
 export function withValues(content: string, valueOf: (name: string) => string): string {
   // Cache the serialized values: a content can reference the same secret tens of thousands of times.
   const texts = new Map<string, string>();
-  return content.replaceAll(reference, (_whole, written: string) => {
-    const value = valueOf(nameIn(written));
-    const text = texts.get(value) ?? canonicalText(value);
-    texts.set(value, text);
-    return text;
-  });
+  const parts = splitAtReferences(content);
+  for (let index = 1; index < parts.length; index += 2) {
+    const value = valueOf(nameIn(parts[index] ?? ''));
+    let text = texts.get(value);
+    if (text === undefined) texts.set(value, (text = canonicalText(value)));
+    parts[index] = text;
+  }
+  return parts.join('');
 }
 
 export interface ReferencePlace extends Omit<ValuePlace, 'at'> {

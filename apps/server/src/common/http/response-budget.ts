@@ -23,7 +23,10 @@ export class ResponseBudget {
 
   /** Charges for the value if it fits. Otherwise the caller sends something shorter and marks it as truncated. */
   trySpend(value: unknown): boolean {
-    const bytes = bytesOf(value);
+    return this.trySpendBytes(bytesOf(value));
+  }
+
+  trySpendBytes(bytes: number): boolean {
     if (bytes > this.#remaining) return false;
     this.#remaining -= bytes;
     return true;
@@ -36,4 +39,4 @@ export class ResponseBudget {
   }
 }
 
-const bytesOf = (value: unknown): number => Buffer.byteLength(jsonText(value));
+export const bytesOf = (value: unknown): number => Buffer.byteLength(jsonText(value));

@@ -1,4 +1,6 @@
 import { answerRequests } from '../../common/threads/thread-messages';
+import { encodeReply } from './merge-reply';
+import type { MergeRequest } from './merge-texts';
 import { mergeTexts } from './merge-texts';
 
-answerRequests(mergeTexts);
+answerRequests((request: MergeRequest) => encodeReply(mergeTexts(request)));

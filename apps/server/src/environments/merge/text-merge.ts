@@ -3,6 +3,8 @@ import { Injectable } from '@nestjs/common';
 import { refusalOfPool } from '../../common/threads/pool-refusal';
 import { workerEntry } from '../../common/threads/worker-entry';
 import { WorkerPool } from '../../common/threads/worker-pool';
+import type { MergeReply } from './merge-reply';
+import { decodeReply } from './merge-reply';
 import type { MergedTexts, MergeRequest } from './merge-texts';
 import { mergeTexts } from './merge-texts';
 
@@ -14,7 +16,7 @@ const threads = { size: 1, wallLimitMs: 8000, maxWaiting: 32, maxHeapMb: 512 };
 /** Merges canonical JSON texts. Large ones are merged in a worker thread, so that they do not block other requests. */
 @Injectable()
 export class TextMerge implements OnModuleDestroy {
-  readonly #pool = new WorkerPool<MergeRequest, MergedTexts>({
+  readonly #pool = new WorkerPool<MergeRequest, MergeReply>({
     entry: workerEntry(__dirname, 'merge.worker'),
     ...threads,
   });
@@ -24,7 +26,7 @@ export class TextMerge implements OnModuleDestroy {
     const length = [base, parent, own].reduce((sum, text) => sum + (text?.length ?? 0), 0);
     if (length <= shortTexts) return mergeTexts(request);
     try {
-      return await this.#pool.run(request, [limitMs]);
+      return await decodeReply(await this.#pool.run(request, [limitMs]));
     } catch (error) {
       throw refusalOfPool(error);
     }

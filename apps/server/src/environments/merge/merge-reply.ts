@@ -1,0 +1,37 @@
+import { mapInSlices } from '../../common/slices';
+import type { MergedTexts, OverrideText } from './merge-texts';
+
+/**
+ * A merge result on its way from the worker thread. The overrides travel as batches of JSON, because receiving 100,000
+ * objects in one message would block the main thread for 100 ms.
+ */
+export interface MergeReply {
+  readonly content: string | null;
+  readonly kept: readonly string[];
+  readonly ended: readonly string[];
+}
+
+const batchSize = 1_000;
+
+export const toBatches = <Item>(items: readonly Item[]): readonly (readonly Item[])[] =>
+  Array.from({ length: Math.ceil(items.length / batchSize) }, (_, index) =>
+    items.slice(index * batchSize, (index + 1) * batchSize),
+  );
+
+const encode = (overrides: readonly OverrideText[]): readonly string[] =>
+  toBatches(overrides).map((batch) => JSON.stringify(batch));
+
+const decode = async (batches: readonly string[]): Promise<readonly OverrideText[]> =>
+  (await mapInSlices(batches, (batch) => JSON.parse(batch) as readonly OverrideText[])).flat();
+
+export const encodeReply = ({ content, kept, ended }: MergedTexts): MergeReply => ({
+  content,
+  kept: encode(kept),
+  ended: encode(ended),
+});
+
+export const decodeReply = async ({ content, kept, ended }: MergeReply): Promise<MergedTexts> => ({
+  content,
+  kept: await decode(kept),
+  ended: await decode(ended),
+});
