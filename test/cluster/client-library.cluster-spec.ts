@@ -11,7 +11,7 @@ import type { ClusterNode } from './processes/cluster-node';
 import type { ClusterOfProcesses } from './processes/cluster-of-processes';
 import { withCluster } from './processes/cluster-of-processes';
 
-/** How often each fault happens in every run. Only the order is random. */
+/** How often each fault is injected per run. Only the order is random. */
 const times = { kill: 20, cut: 3, restart: 3, 'replace the key': 1, 'revoke the key': 1 };
 type Fault = keyof typeof times;
 
@@ -42,7 +42,7 @@ async function newKey(admin: Administrator, { projectId }: ConfigPlace, gracePer
   return String(answer['apiKey']);
 }
 
-/** Updates each config with the number of its present version, as the writers do. */
+/** Updates each config to contain its current version number, as the writers do. */
 async function write(admin: Administrator, { projectId, keys }: ConfigPlace, versions: readonly number[]) {
   for (const [n, key] of keys.entries()) {
     const body = { content: { n: versions[n] }, expectedVersion: versions[n] };
@@ -50,7 +50,7 @@ async function write(admin: Administrator, { projectId, keys }: ConfigPlace, ver
   }
 }
 
-/** Waits until all services have these versions. They must not have received anything wrong meanwhile. */
+/** Waits until all services have these values, and asserts that none has recorded a failure. */
 async function haveArrived(
   all: readonly LibraryService[],
   { keys }: ConfigPlace,
@@ -67,11 +67,11 @@ async function haveArrived(
 const sum = <Key extends string>(all: readonly Readonly<Record<Key, number>>[], key: Key): number =>
   all.reduce((total, one) => total + one[key], 0);
 
-it(`${services} services with the client library are told every change once and in order while ${times.kill} leaders are killed and others cut off or restarted, their API key is replaced and revoked, and a backup restored`, () =>
+it(`${services} SDK clients receive every change once and in order across ${times.kill} killed leaders, partitions, restarts, API key rotation and revocation, and a restore`, () =>
   withCluster({ size: 3 }, (cluster) =>
     withCluster({ size: 1 }, async (spare) => {
       const [spareNode] = spare.nodes as [ClusterNode];
-      // The services know the address of this node from the beginning, but it is not running.
+      // The services are configured with this node's address from the start, but it only runs after the restore.
       await spareNode.stop();
       const place = await aPlace(cluster.admin, 'services', ['one', 'two']);
       const urls = cluster.nodes.map(({ url }) => url);
@@ -98,7 +98,8 @@ it(`${services} services with the client library are told every change once and 
         sum(running, 'reconnects'),
       ];
       console.log(
-        `seed ${seed}: ${JSON.stringify(times)}, ${sum(writers, 'acknowledged')} changes; ${services} services were told ${told}, ${leftOut} left out after ${reconnects} reconnects`,
+        `seed ${seed}: ${JSON.stringify(times)}, ${sum(writers, 'acknowledged')} changes; ${services} services ` +
+          `received ${told} and skipped ${leftOut} after ${reconnects} reconnects`,
       );
       expect(reconnects).toBeGreaterThan(times.kill);
       expect(Math.max(...running.map(({ mostStreams }) => mostStreams))).toBe(1);

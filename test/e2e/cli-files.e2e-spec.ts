@@ -1,5 +1,5 @@
 import { join } from 'node:path';
 import { runSuites } from '../support/one-node';
 
-/** `cg` with folders of configs and git. */
+/** Tests of `cg` with config directories and git. */
 runSuites(join(__dirname, 'cli-files'));

@@ -57,14 +57,14 @@ beforeAll(async () => {
   });
   port = Number(new URL(node.url).port);
   node.launch();
-  await eventually('it is ready without a certificate', isReady);
+  await eventually('the node is ready without a client certificate', isReady);
 });
 afterAll(async () => {
   await node.kill();
   directory.remove();
 });
 
-it('lets in who has a certificate and the password, and neither alone', async () => {
+it('requires both a client certificate and the password', async () => {
   expect((await login(certified())).status).toBe(200);
   expect(await login({})).toMatchObject(refused);
   expect(await login(certified(others))).toMatchObject(refused);
@@ -78,11 +78,11 @@ it.each([
   '/v1//auth/login',
   '/v1/read/../auth/login',
   '/v1/read/%2e%2e/auth/login',
-])('finds no way past it: %s', async (path) => {
+])('cannot be bypassed with the path %s', async (path) => {
   expect((await login({}, path)).status).toBeGreaterThanOrEqual(400);
 });
 
-it('holds for an access token and a token for programs too', async () => {
+it('requires a certificate with an access token or API token too', async () => {
   const { body } = await login(certified());
   const headers = { Authorization: `Bearer ${String(body['accessToken'])}` };
   expect((await ask('/v1/auth/me', { ...certified(), headers })).status).toBe(200);
@@ -94,7 +94,7 @@ it('holds for an access token and a token for programs too', async () => {
   expect(await ask('/v1/projects', { headers: ofProgram })).toMatchObject(refused);
 });
 
-it('is that of the user whom the certificate names, if it names one', async () => {
+it('accepts a certificate that names a user only for that user', async () => {
   const { body } = await login(certified(people, adminEmail));
   const headers = { Authorization: `Bearer ${String(body['accessToken'])}` };
   const ofAnother = certified(people, 'somebody@example.com');
@@ -105,7 +105,7 @@ it('is that of the user whom the certificate names, if it names one', async () =
   expect((await ask('/v1/auth/refresh', { ...certified(people, adminEmail), body: refreshToken })).status).toBe(200);
 });
 
-it('asks none of services and probes', async () => {
+it('does not require a certificate for services and probes', async () => {
   const { body } = await login(certified());
   const headers = { Authorization: `Bearer ${String(body['accessToken'])}` };
   const made = await ask('/v1/projects', { ...certified(), headers, body: { name: 'read by services' } });
@@ -115,11 +115,11 @@ it('asks none of services and probes', async () => {
   await eventually('it is ready', isReady);
   for (const path of ['/health', '/metrics', '/docs', '/openapi.json', '/problems/forbidden', '/console'])
     expect([path, (await ask(path)).status]).toEqual([path, 200]);
-  // The pages need none; the login that they ask for does.
+  // The console's pages need no certificate, but its session does.
   expect(await ask('/console/session')).toMatchObject(refused);
 });
 
-it('takes a session that is resumed for what it was', async () => {
+it('keeps the certificate status of a resumed TLS session', async () => {
   const raw = async (
     options: object,
   ): Promise<{ readonly session: Buffer; readonly status: number; readonly reused: boolean }> => {
@@ -140,10 +140,10 @@ it('takes a session that is resumed for what it was', async () => {
   expect(await raw({ session: person.session })).toMatchObject({ reused: true, status: 401 });
 });
 
-it('follows the file when the authority is replaced', async () => {
+it('reloads the CA file when it is replaced', async () => {
   const [old, current] = [certified(), certified(others)];
   writeFileSync(`${authorities}.new`, others.ca);
   renameSync(`${authorities}.new`, authorities);
-  await eventually('the new authority is trusted', async () => (await login(current)).status === 200);
+  await eventually('the new CA is trusted', async () => (await login(current)).status === 200);
   expect(await login(old)).toMatchObject(refused);
 });

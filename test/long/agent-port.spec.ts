@@ -9,7 +9,7 @@ import { describeUnless, installedByGate } from '../support/lacking';
 const evil = 'evil.example.com';
 const secret = 'only for services';
 
-describeUnless(installedByGate(withoutChromium), 'a web page in a browser on the machine of an agent', () => {
+describeUnless(installedByGate(withoutChromium), "a web page in a browser on the agent's machine", () => {
   const values = new GivenValues({ checkout: JSON.stringify({ password: secret }) });
   const looked = jest.spyOn(values, 'get');
   let port: OpenPort;
@@ -21,9 +21,9 @@ describeUnless(installedByGate(withoutChromium), 'a web page in a browser on the
     port = await openPort({ listen: '127.0.0.1:0', allowRemote: false }, values);
     agent = `http://${port.address}`;
     browser = await launchChromium([
-      // The name of the page leads to this machine, as after DNS rebinding. No other name leads anywhere.
+      // The page's host name resolves to loopback, as after DNS rebinding. No other name resolves.
       `--host-resolver-rules=MAP ${evil} 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1`,
-      // Newer browsers ask the user before a page reaches this machine. The agent must not need that.
+      // Newer browsers prompt before a page can reach localhost. The agent must not depend on that.
       '--disable-features=LocalNetworkAccessChecks,BlockInsecurePrivateNetworkRequests',
     ]);
   });
@@ -40,23 +40,23 @@ describeUnless(installedByGate(withoutChromium), 'a web page in a browser on the
     looked.mockClear();
   });
 
-  /** Opens a page of somebody else. */
+  /** Opens a third-party page. */
   const open = async (url: string): Promise<void> => {
     await page.route(url, (route) => route.fulfill({ contentType: 'text/html', body: '<!doctype html><form></form>' }));
     await page.goto(url);
   };
-  /** What the page reads there, or the error that its script gets. */
+  /** Fetches a URL from the page. Returns the response text, or the error that the script gets. */
   const read = (url: string, options: object = {}): Promise<string> =>
     page.evaluate<string>(
       `fetch(${JSON.stringify(url)}, ${JSON.stringify(options)}).then((answer) => answer.text()).catch(String)`,
     );
 
-  it('is no page when somebody types the address', async () => {
+  it('is not confused with a URL that the user types', async () => {
     await page.goto(`${agent}/configs/checkout`);
     expect(await page.content()).toContain(secret);
   });
 
-  it.each([`http://${evil}/`, 'http://127.0.0.1:8080/'])('at %s reads nothing by fetch', async (url) => {
+  it.each([`http://${evil}/`, 'http://127.0.0.1:8080/'])('at %s cannot read configs with fetch', async (url) => {
     await open(url);
     const flag = '/ofrep/v1/evaluate/flags/checkout';
     for (const mode of ['cors', 'no-cors']) {
@@ -67,25 +67,27 @@ describeUnless(installedByGate(withoutChromium), 'a web page in a browser on the
     expect(looked).not.toHaveBeenCalled();
   });
 
-  it('reads nothing by a name that leads to the agent', async () => {
+  it('cannot read configs through DNS rebinding', async () => {
     await open(`http://${evil}:${new URL(agent).port}/`);
-    // Here the browser allows everything: this is the page's own origin.
-    expect(await read('/configs/checkout')).toContain(`The header Host is \\"${evil}:`);
-    expect(await read('/ofrep/v1/evaluate/flags/checkout', { method: 'POST' })).toContain('The header Host is');
+    // The browser allows this request, because it goes to the page's own origin.
+    expect(await read('/configs/checkout')).toContain(`Host \\"${evil}:`);
+    expect(await read('/ofrep/v1/evaluate/flags/checkout', { method: 'POST' })).toContain(
+      'is not allowed. Use 127.0.0.1',
+    );
     expect(looked).not.toHaveBeenCalled();
   });
 
   it.each([
     ['get', '/configs/checkout'],
     ['post', '/ofrep/v1/evaluate/flags/checkout'],
-  ])('gets nothing shown by a form (%s)', async (method, path) => {
+  ])('cannot display configs by submitting a form (%s)', async (method, path) => {
     await open(`http://${evil}/`);
     const form = { method, action: agent + path, enctype: 'text/plain' };
     await Promise.all([
       page.waitForURL(`${agent}${path}*`),
       page.evaluate(`Object.assign(document.forms[0], ${JSON.stringify(form)}).submit()`),
     ]);
-    expect(await page.content()).toContain('Web pages may not read the values');
+    expect(await page.content()).toContain('Requests from web pages are not allowed');
     expect(looked).not.toHaveBeenCalled();
   });
 });

@@ -9,7 +9,7 @@ import { NodeProcess } from '../support/node-process';
 import { temporaryDirectory } from '../support/postgres-directory';
 import { adminEmail, adminPassword } from '../support/remote-world';
 
-/** The node has a certificate of one private authority, and wants one of another from people. */
+/** The node's certificate is from one private CA, and it requires client certificates from another. */
 const [servers, people] = [anAuthority('servers'), anAuthority('people')];
 const own = people.issue('laptop');
 const directory = temporaryDirectory();
@@ -21,7 +21,7 @@ let url: string;
 const logIn = (variables: Partial<typeof files>) =>
   shell.with(variables, adminPassword, 'login', url, '--email', adminEmail, '--password-stdin');
 
-/** What `cg` has no command for. */
+/** Sends a POST request to the API directly. */
 async function make(path: string, body: object): Promise<Readonly<Record<string, string>>> {
   const logins = readFileSync(join(shell.folder, '.config', 'config-guardian', 'logins.json'), 'utf8');
   const { accessToken } = (JSON.parse(logins) as { default: { accessToken: string } }).default;
@@ -48,7 +48,7 @@ beforeAll(async () => {
   });
   url = node.url.replace('http:', 'https:');
   node.launch();
-  await eventually('it answers', async () => (await logIn(files)).code === 0);
+  await eventually('the node responds', async () => (await logIn(files)).code === 0);
   await shell.cg('logout');
 });
 afterAll(async () => {
@@ -57,20 +57,20 @@ afterAll(async () => {
   shell.remove();
 });
 
-it('trusts no authority that nobody named, and says how to name it', async () => {
+it('rejects an unknown CA, and suggests CG_CA', async () => {
   expect(await logIn({})).toEqual({
     code: 2,
     out: '',
-    err: like(/^https:.* does not answer: .*certificate.* CG_CA\.\n$/),
+    err: like(/^Cannot reach https:.*certificate.* set CG_CA to .*\n$/),
   });
   expect(await logIn({ CG_CA: 'none.crt' })).toMatchObject({ code: 2, err: like(/none\.crt/) });
 });
 
-it('says that the server wants a certificate, and how to give it', async () => {
+it('reports that the server requires a client certificate, and suggests CG_CERT', async () => {
   expect(await logIn({ CG_CA: files.CG_CA })).toEqual({ code: 2, out: '', err: like(/certificate.*CG_CERT/s) });
 });
 
-it('remembers the files with the login: for reads, changes, a stream and the renewal of the login', async () => {
+it('stores the TLS files with the session, and uses them for reads, writes, streams and token refresh', async () => {
   expect(await logIn(files)).toMatchObject({ code: 0 });
   const { id: schemaId } = await make('/v1/schemas', { name: 'any', content: {} });
   const { id: projectId = '' } = await make('/v1/projects', { name: 'secure' });

@@ -9,7 +9,7 @@ afterAll(() => world.end());
 const second = 1_000;
 
 describe('ten thousand reconnects', () => {
-  it('leave no memory, no timer and no connection behind, and never overlap', async () => {
+  it('leak no memory, timers or connections, and never overlap', async () => {
     setFlagsFromString('--expose-gc');
     const collect = runInNewContext('gc') as () => void;
     const heapMb = (): number => {
@@ -34,7 +34,7 @@ describe('ten thousand reconnects', () => {
       }
     }
     node.change({ a: 2 });
-    await eventually('it still follows', () => config.get('a') === 2);
+    await eventually('the change arrives', () => config.get('a') === 2);
     expect(world.sent.mostOpen).toBe(1);
     expect(Math.max(...timers)).toBeLessThan(10);
     expect((heaps.at(-1) ?? 0) - (heaps[0] ?? 0)).toBeLessThan(2);

@@ -13,10 +13,10 @@ describeUnless(withoutTools('script'), 'a node on a terminal', () => {
   const directory = temporaryDirectory();
   afterAll(() => directory.remove());
 
-  it('logs lines to be read, shows a generated password once, and ends with 0 by Ctrl-C', async () => {
+  it('logs human-readable lines, shows a generated password once, and exits with 0 on Ctrl-C', async () => {
     const port = String(await freePort());
     const { PATH, HOME } = process.env;
-    // `script` gives it a terminal of its own, and ends as it does.
+    // `script` gives the node its own terminal, and exits with its exit code.
     const child = spawn('script', ['-qec', `exec ${process.execPath} ${entry}`, '/dev/null'], {
       env: { PATH, HOME, SHELL: '/bin/sh', DATA_DIR: join(directory.path, 'data'), PORT: port, LOG_LEVEL: 'info' },
       stdio: ['pipe', 'pipe', 'inherit'],
@@ -27,12 +27,12 @@ describeUnless(withoutTools('script'), 'a node on a terminal', () => {
     try {
       await eventually('it is ready', async () => {
         const isReady = (await fetch(`http://127.0.0.1:${port}/ready`).catch(() => undefined))?.ok;
-        return isReady === true && output.includes('the node serves');
+        return isReady === true && output.includes('node is ready to serve');
       });
       expect((await fetch(`http://127.0.0.1:${port}/v1/projects`)).status).toBe(401);
-      await eventually('the request is told', () => output.includes('request completed'));
-      await eventually('it greets', () => output.includes('Log in as'));
-      // As the terminal sends it.
+      await eventually('the request is logged', () => output.includes('request completed'));
+      await eventually('the welcome message is printed', () => output.includes('Log in as'));
+      // Ctrl-C.
       child.stdin.write('\x03');
       expect(await ended).toEqual([0, null]);
     } finally {
@@ -41,7 +41,7 @@ describeUnless(withoutTools('script'), 'a node on a terminal', () => {
     const data = join(directory.path, 'data');
     expect(output).toContain(`Starting the node in ${data}\r\n`);
     expect(output).toContain(`\nData in          ${data} (new)\r\n`);
-    expect(output).toMatch(/INFO.*the node serves/);
+    expect(output).toMatch(/INFO.*node is ready to serve/);
     expect(output).toMatch(/INFO.*request completed.*"status":401/);
     expect(output).not.toMatch(/^\{"level"/m);
     const password = readFileSync(join(directory.path, 'data', 'admin-password'), 'utf8').trim();

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { copyFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** `AGENT_ENTRY` names another build of cg, such as one with a planted mistake. */
+/** Set `AGENT_ENTRY` to test another build of cg, such as a mutant. */
 const entry = process.env['AGENT_ENTRY'] ?? join(process.cwd(), 'dist', 'apps', 'cli', 'cg.js');
 
 export interface ServiceOptions {
@@ -12,15 +12,15 @@ export interface ServiceOptions {
   readonly folder: string;
   readonly urls: readonly string[];
   readonly keyFile: string;
-  /** Its config. */
+  /** The key of the service's config. */
   readonly key: string;
 }
 
-/** A service in another language, the agent beside it, and what the service has seen in its file. */
+/** A non-Node service with its sidecar agent, and the values that the service has read from its file. */
 export class FollowedService {
   #agent: ChildProcess | undefined;
   #service: ChildProcess | undefined;
-  /** How many lines of the log were there when an older value was allowed once. */
+  /** The length of the log at the restore. After this line, the value may go backwards once. */
   #restoredAt = Infinity;
   readonly #name: string;
   readonly #file: string;
@@ -28,13 +28,12 @@ export class FollowedService {
 
   constructor(private readonly options: ServiceOptions) {
     const { language, folder } = options;
-    // Signals go by name, and nothing else on this machine may have it.
+    // The agent signals by process name, so it must be unique on this machine.
     this.#name = `cg-${process.pid}-${options.key}.${language}`;
     this.#file = join(folder, language === 'py' ? 'one.json' : 'two.env');
     this.#log = join(folder, `${language}.log`);
   }
 
-  /** Starts the agent, and the service as soon as there is a file. */
   startAgent(): void {
     const { urls, keyFile, key, language, folder } = this.options;
     const reload = `kill -USR1 $(cat ${join(folder, 'sh.pid')})`;
@@ -68,12 +67,12 @@ export class FollowedService {
     await ended;
   }
 
-  /** Call this before a backup is restored: once, the value may get older. */
+  /** Call this before restoring a backup. It allows the value to go backwards once. */
   awaitOtherHistory(): void {
     this.#restoredAt = this.#lines.length;
   }
 
-  /** What the service has loaded last. */
+  /** The value that the service loaded last. */
   get loaded(): number {
     return Number(this.#lines.findLast((line) => line.startsWith('loaded '))?.slice(7) ?? -1);
   }
@@ -82,7 +81,7 @@ export class FollowedService {
     return this.#lines.filter((line) => line.startsWith('saw ')).length;
   }
 
-  /** Half a file, or an older value. */
+  /** Partial files and stale values that the service has seen. */
   get failures(): readonly string[] {
     const failures: string[] = [];
     let [newest, mayGoBack] = [-1, true];
@@ -98,7 +97,7 @@ export class FollowedService {
     return failures;
   }
 
-  /** The end of the agent's log, for messages. */
+  /** The tail of the agent's log, for failure messages. */
   get agentLog(): string {
     const path = `${this.#log}.agent`;
     return existsSync(path) ? readFileSync(path, 'utf8').slice(-3_000) : '';

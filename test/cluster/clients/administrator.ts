@@ -8,7 +8,7 @@ export const adminEmail = 'admin@example.com';
 export const adminPassword = 'correct horse battery';
 
 const timeoutMs = 5_000;
-/** The check of a password is slow on purpose. */
+/** Password verification is deliberately slow. */
 const loginMs = 20_000;
 
 export interface Ask {
@@ -17,12 +17,12 @@ export interface Ask {
   readonly timeoutMs?: number;
 }
 
-/** The system administrator. Access tokens of one node are valid at all of them. */
+/** A client that acts as the system administrator. An access token from one node is valid on all of them. */
 export class Administrator {
   #token = '';
 
   constructor(
-    /** The addresses of the nodes to use. */
+    /** Returns the URLs of the nodes to use. */
     private readonly urls: () => readonly string[],
     private readonly password: () => string = () => adminPassword,
   ) {}
@@ -35,7 +35,7 @@ export class Administrator {
     this.#token = (await this.newTokens()).accessToken;
   }
 
-  /** Logs in, and returns the tokens without using them. */
+  /** Logs in and returns the tokens, without storing them. */
   async newTokens(): Promise<{ readonly accessToken: string; readonly refreshToken: string }> {
     const body = { email: adminEmail, password: this.password() };
     const answer = await this.#untilAnswered((url) =>
@@ -51,7 +51,7 @@ export class Administrator {
   }
 
   /**
-   * Sends the request to one node after the other until it is answered. The node executes a repeated write only once.
+   * Tries the nodes in turn until one responds. An idempotency key ensures that a retried write is applied only once.
    */
   async do(method: string, path: string, body?: unknown): Promise<Answer['body']> {
     const headers: Record<string, string> = method === 'GET' ? {} : { 'idempotency-key': randomUUID() };

@@ -14,7 +14,7 @@ export interface Restored {
 
 export async function backupOf({ admin }: ClusterOfProcesses, node: ClusterNode): Promise<Taken> {
   const answer = await fetch(`${node.url}/v1/cluster/backup`, { headers: admin.authorization });
-  if (answer.status !== 200) throw new Error(`no backup: ${answer.status} ${await answer.text()}`);
+  if (answer.status !== 200) throw new Error(`backup failed: ${answer.status} ${await answer.text()}`);
   const bytes = Buffer.from(await answer.arrayBuffer());
   const header = (name: string): string => answer.headers.get(name) ?? '';
   return { bytes, index: Number(header('x-config-index')), stateHash: header('x-state-hash') };

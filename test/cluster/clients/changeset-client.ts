@@ -13,7 +13,7 @@ interface Seen {
   readonly version: number;
 }
 
-/** An item of a changeset, and the same change for the checker. */
+/** A changeset item, with the equivalent action for the checker. */
 interface Change {
   readonly item: {
     readonly projectId: string;
@@ -27,12 +27,15 @@ interface Change {
 }
 
 const requestTimes = [1_000, 3_000, 8_000];
-/** How long a changeset is repeated under its Idempotency-Key before the client gives up. */
+/** How long a changeset is retried with the same Idempotency-Key. */
 const patienceMs = 6_000;
 
-/** A user who reads the whole project, and creates, changes or deletes several configs together, through any node. */
+/**
+ * A client that reads the whole project and then creates, updates or deletes several configs in one changeset, through
+ * any node.
+ */
 export class ChangesetClient {
-  /** Answers that the API does not define. */
+  /** Responses that the API does not specify. */
   readonly faults: string[] = [];
   #newestIndex = 0;
   #written = 0;
@@ -60,11 +63,11 @@ export class ChangesetClient {
     }
   }
 
-  /** Returns undefined if there is no answer. */
+  /** Returns undefined if there is no usable response. */
   async #readAll(): Promise<readonly Seen[] | undefined> {
     const target = this.#target();
     const isLocal = this.chance.happens(0.5);
-    // Half of the reads have a limit for the age, because a node then answers in another way.
+    // Half of the local reads set maxStaleness, which takes a different code path on the node.
     const age = this.chance.happens(0.5) ? '&maxStaleness=1s' : '';
     const local = `consistency=local&minIndex=${this.#newestIndex}${age}`;
     const query = isLocal ? local : 'consistency=linearizable';
@@ -82,7 +85,7 @@ export class ChangesetClient {
     return items;
   }
 
-  /** Changes or deletes some of the existing configs, and creates some of the missing ones. */
+  /** Updates or deletes some of the existing configs, and creates some of the missing ones. */
   #changesOf(seen: readonly Seen[]): readonly Change[] {
     const content = { client: this.id, n: ++this.#written };
     const value = JSON.stringify(content);
@@ -112,7 +115,7 @@ export class ChangesetClient {
       if (mayBeDone) for (const one of begun) this.recorder.end(one, target.id, { type: 'unknown' }, null);
     } else if (reply.status === 201) this.#done(begun, target, reply.body);
     else if (codeOf(reply) === 'version-conflict') this.#lost(begun, target, reply.body);
-    // A config was deleted or created meanwhile, so nothing was changed.
+    // These codes mean that a config was concurrently deleted or created, so nothing was applied.
     else if (codeOf(reply) !== 'config-not-found' && codeOf(reply) !== 'key-taken')
       this.faults.push(`${this.id} together: ${replyText(reply)}`);
   }
@@ -126,7 +129,7 @@ export class ChangesetClient {
       this.recorder.end(one, target.id, { type: 'done', version: items[place]?.version ?? 0 }, index);
   }
 
-  /** The answer names only the configs in conflict. The others were not changed either. */
+  /** The response lists only the conflicting configs. The others were not changed either. */
   #lost(begun: readonly Begun[], target: Target, body: Readonly<Record<string, unknown>>): void {
     const errors = body['errors'] as readonly { readonly pointer: string; readonly currentVersion?: number }[];
     for (const { pointer, currentVersion } of errors) {
@@ -136,7 +139,7 @@ export class ChangesetClient {
     }
   }
 
-  /** Repeats one command until it is answered or the time is over. */
+  /** Retries one changeset until it gets a definite response or the deadline passes. */
   async #repeated(body: object): Promise<{ reply: Reply; target: Target; mayBeDone: boolean }> {
     const headers = { 'idempotency-key': `${this.id}-${this.#written}-${Math.floor(this.chance.next() * 2 ** 32)}` };
     let mayBeDone = false;

@@ -1,9 +1,9 @@
 import type { Administrator } from './administrator';
 import type { ConfigPlace } from './config-client';
 
-/** A config that is created and deleted again and again. Both take a version. */
+/** Repeatedly creates and deletes a config. Each of the two increments its version. */
 export class ComingAndGoing {
-  /** The newest acknowledged version. Every second one is a deletion. */
+  /** The latest acknowledged version. Every second version is a deletion. */
   version = 0;
   readonly failures: string[] = [];
   #isStopped = false;
@@ -19,7 +19,7 @@ export class ComingAndGoing {
     this.#running = this.#run().catch((error: unknown) => void this.failures.push(String(error)));
   }
 
-  /** Resolves when the current change is acknowledged. The config exists then. */
+  /** Resolves after the next acknowledged create, so the config exists afterwards. */
   async stop(): Promise<void> {
     this.#isStopped = true;
     await this.#running;

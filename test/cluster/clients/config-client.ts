@@ -8,7 +8,7 @@ import { outcomeOf } from './outcomes';
 import type { Answer, Reply } from './request';
 import { indexOf, isAmbiguous, isRetryable, replyText, send } from './request';
 
-/** The project of the configs, and what clients need to reach it. */
+/** The project under test, with everything that clients need to access it. */
 export interface ConfigPlace {
   readonly projectId: string;
   readonly apiKey: string;
@@ -21,23 +21,23 @@ export interface Target {
   readonly url: string;
 }
 
-/** The state of a key as the client last saw it. The value of a deleted one is null. */
+/** The state of a key as the client last saw it. `value` is null if it was deleted. */
 interface Known {
   readonly version: number;
   readonly value: string | null;
 }
 
-/** Some are shorter than the time limit of the server and some are longer, so that either side gives up first. */
+/** Some are shorter than the server's timeout and some longer, so that either side may give up first. */
 const requestTimes = [1_000, 3_000, 8_000];
-/** How long a write is repeated under its Idempotency-Key before the client gives up. */
+/** How long a write is retried with the same Idempotency-Key. */
 const patienceMs = 6_000;
 
-/** A user who creates, changes, deletes, rolls back and reads a few configs, through any node. */
+/** A client that creates, updates, deletes, rolls back and reads a few configs through any node. */
 export class ConfigClient {
-  /** Answers that the API does not define. */
+  /** Responses that the API does not specify. */
   readonly faults: string[] = [];
   readonly #known = new Map<string, Known>();
-  /** The contents of revisions that this client has seen, by key. */
+  /** The content of each version that this client has seen, by key. */
   readonly #revisions = new Map<string, Map<number, string>>();
   #newestIndex = 0;
   #written = 0;
@@ -92,14 +92,14 @@ export class ConfigClient {
       this.recorder.endLocal(begun, target.id, answer.outcome, { index: answer.index, ...wanted });
   }
 
-  /** Reads the own write from another node. With the index of the write, every node must return it. */
+  /** Checks read-your-writes: given the write's index, any other node must return it. */
   async #readOwnWrite(key: string, written: Target, minIndex: number): Promise<void> {
     const others = this.targets().filter(({ id }) => id !== written.id);
     const target = this.chance.pick(others);
     if (target) await this.#readOf(target, key, { maxStalenessMs: null, minIndex, isOfOwnWrite: true });
   }
 
-  /** Uses the management API or the read API, because they work differently. */
+  /** Uses either the management API or the read API, because they take different code paths. */
   #askForConfig(target: Target, key: string, query: string): Promise<Reply> {
     const question = query === '' ? '' : `?${query}`;
     return this.chance.happens(0.5)
@@ -126,10 +126,7 @@ export class ConfigClient {
     if (mayBeDone) this.recorder.end(begun, target.id, { type: 'unknown' }, null);
   }
 
-  /**
-   * Repeats one command until it is answered or the time is over. Some clients give up after the first request without
-   * an answer.
-   */
+  /** Retries one write until it gets a definite response or the deadline passes. Some writes are not retried at all. */
   async #repeated(change: Change): Promise<{ reply: Reply; target: Target; mayBeDone: boolean }> {
     const headers = { ...change.headers, 'idempotency-key': `${this.id}-${++this.#written}-${change.salt}` };
     const isPatient = this.chance.happens(0.7);
@@ -144,7 +141,7 @@ export class ConfigClient {
     }
   }
 
-  /** Remembers the state that an answer shows. Returns its outcome, or undefined if there is no usable answer. */
+  /** Records the state that a response shows. Returns its outcome, or undefined if the response is unusable. */
   #answerIn(
     reply: Reply,
     action: Action,
@@ -238,6 +235,6 @@ interface Change {
   readonly path: string;
   readonly body?: unknown;
   readonly headers: Readonly<Record<string, string>>;
-  /** A random number, so that a repeated run with the same data uses other Idempotency-Keys. */
+  /** A random number, so that a rerun against the same data uses different Idempotency-Keys. */
   readonly salt: number;
 }

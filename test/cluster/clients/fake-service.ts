@@ -7,7 +7,7 @@ import type { Chance } from '../../sim/chance';
 import type { Action, Outcome } from '../checker/operation';
 import { SequentialConfig } from '../checker/sequential-config';
 
-/** Faults of a service that the clients and the checkers must find. */
+/** Bugs that the clients and checkers must detect. */
 export type Bug =
   | 'none'
   | 'stale-reads'
@@ -22,8 +22,8 @@ interface Answer {
 }
 
 /**
- * A service with the paths and answers of the real API, which keeps the configs of one project in memory. It is correct
- * or has one fault. Like a cluster in trouble, it answers late, sometimes with 503, and sometimes never.
+ * An in-memory fake of the API for one project, either correct or with one bug. Like a degraded cluster, it responds
+ * late, sometimes with 503, and sometimes not at all.
  */
 export class FakeService {
   readonly #configs = new Map<string, SequentialConfig>();
@@ -105,7 +105,7 @@ export class FakeService {
     const version = body['expectedVersion'] ?? searchParams.get('expectedVersion');
     const expectedVersion = version === null || version === undefined ? null : Number(version);
     const restored = verb === undefined ? undefined : config.contents.get(Number(body['targetVersion']));
-    // A client may want back a version that a lost write has promised.
+    // A client may roll back to a version that a lost write had acknowledged.
     if (verb !== undefined && config.value !== null && restored == null)
       return { status: 404, body: { code: 'revision-not-found' } };
     const value = restored ?? JSON.stringify(body['content']);
@@ -187,6 +187,6 @@ function toAnswer(outcome: Outcome, action: Action, config: SequentialConfig): A
     case 'conflict':
       return { status: 409, body: { code: 'version-conflict', currentVersion: outcome.currentVersion } };
     case 'unknown':
-      throw new Error('it always knows what it did');
+      throw new Error('the fake service never has an unknown outcome');
   }
 }

@@ -11,17 +11,17 @@ interface ConfigEvent {
 const retryMs = 50;
 
 /**
- * Watches one node after the other. When a stream ends, it continues at the next node with the last id that it
- * received. It must receive every version of every key that it asked for, deletions too, once and in order. Only a
- * resync, which the stream announces, may leave versions out.
+ * Watches the nodes in turn: when a stream ends, it resumes on the next node from the last ID that it received. It must
+ * receive every version of every watched key, including deletions, exactly once and in order. Only an explicit resync
+ * may skip versions.
  */
 export class FollowingWatcher {
   /** The version of each existing key. */
   readonly versions = new Map<string, number>();
   readonly failures: string[] = [];
-  /** The newest version of each key that was deleted. */
+  /** The latest version of each deleted key. */
   readonly #deleted = new Map<string, number>();
-  /** The last known version of each key that a resync did not mention. */
+  /** The last known version of each key that was absent from a resync. */
   readonly #unknown = new Map<string, number>();
   changes = 0;
   resyncs = 0;
@@ -36,7 +36,7 @@ export class FollowingWatcher {
     private readonly place: Pick<ConfigPlace, 'apiKey'>,
     private readonly urls: () => readonly string[],
     private next: number,
-    /** An empty list stands for the whole project. */
+    /** Empty to watch the whole project. */
     private readonly keys: readonly string[] = [],
   ) {}
 
@@ -50,12 +50,12 @@ export class FollowingWatcher {
     await this.#running;
   }
 
-  /** Returns those of these keys that it asked for. */
+  /** Filters the keys to those that are watched. */
   wanted(keys: readonly string[]): readonly string[] {
     return keys.filter((key) => this.#isWanted(key));
   }
 
-  /** Reads the events that have arrived. */
+  /** Processes the events that have arrived. */
   readEvents(): void {
     const stream = this.#stream;
     if (!stream) return;
@@ -65,7 +65,7 @@ export class FollowingWatcher {
       this.#lastEventId = id;
       if (event === 'resync') this.#resync((data as { items: readonly ConfigEvent[] }).items);
       else if (event === 'change') this.#change(data as ConfigEvent);
-      else this.#fail(`${event} is not expected`);
+      else this.#fail(`unexpected event ${event}`);
     }
   }
 
@@ -90,7 +90,7 @@ export class FollowingWatcher {
     if (this.#isStopped) return;
     await stream.closed;
     this.readEvents();
-    // The position also changes without a change of a config.
+    // The position can advance without any config changing.
     this.#lastEventId = stream.lastEventId ?? this.#lastEventId;
   }
 
@@ -100,8 +100,8 @@ export class FollowingWatcher {
     this.versions.clear();
     this.#deleted.clear();
     for (const { key, version } of items) {
-      if (!this.#isWanted(key)) this.#fail(`a resync has ${key}, which was not asked for`);
-      if (version < (this.#unknown.get(key) ?? 0)) this.#fail(`${key} fell back to ${version} with a resync`);
+      if (!this.#isWanted(key)) this.#fail(`a resync contains ${key}, which is not watched`);
+      if (version < (this.#unknown.get(key) ?? 0)) this.#fail(`${key} went back to version ${version} in a resync`);
       this.#unknown.delete(key);
       this.versions.set(key, version);
     }
@@ -109,13 +109,13 @@ export class FollowingWatcher {
 
   #change({ key, version, deleted }: ConfigEvent): void {
     this.changes += 1;
-    if (!this.#isWanted(key)) this.#fail(`${key} was not asked for`);
+    if (!this.#isWanted(key)) this.#fail(`${key} is not watched`);
     const before = this.#unknown.get(key);
-    // The config may have been created and deleted again since a resync without it.
+    // After a resync that omitted the config, it may have been created and deleted any number of times.
     const isNext =
       before === undefined ? version === (this.versions.get(key) ?? this.#deleted.get(key) ?? 0) + 1 : version > before;
     if (!isNext)
-      this.#fail(`${key} ${version} came behind ${this.versions.get(key) ?? this.#deleted.get(key) ?? before ?? 0}`);
+      this.#fail(`${key} ${version} came after ${this.versions.get(key) ?? this.#deleted.get(key) ?? before ?? 0}`);
     this.#unknown.delete(key);
     (deleted ? this.versions : this.#deleted).delete(key);
     (deleted ? this.#deleted : this.versions).set(key, version);

@@ -10,17 +10,17 @@ export interface Begun {
   readonly calledMs: number;
 }
 
-/** Records what the clients of this process saw, in one common order. */
+/** Records the operations of all clients in this process in one total order. */
 export class HistoryRecorder {
   readonly #operations: Operation[] = [];
   readonly #localReads: LocalRead[] = [];
   readonly #changes: IndexedChange[] = [];
   readonly #changesets: AcknowledgedChangeset[] = [];
   readonly #wholeReads: WholeRead[] = [];
-  /** The moment at which each deletion ended. */
+  /** The logical time at which each deletion returned. */
   readonly #deletions = new Map<Begun, number>();
   readonly #began = performance.now();
-  /** The number of calls and returns, so that no two have the same moment. */
+  /** A logical clock that ticks on every call and return, so that no two share a timestamp. */
   #moments = 0;
 
   begin(client: string, key: string, action: Action): Begun {
@@ -29,7 +29,7 @@ export class HistoryRecorder {
     return begun;
   }
 
-  /** Operations that have certainly failed are not recorded. */
+  /** Do not call this for operations that definitely failed. */
   end(begun: Begun, node: string, outcome: Outcome, index: number | null): void {
     const operation = this.#ended(begun, node, outcome);
     this.#operations.push(operation);
@@ -38,7 +38,7 @@ export class HistoryRecorder {
     if (outcome.type === 'done' && index !== null) this.#changes.push({ operation, index });
   }
 
-  /** Records a read that is not linearizable, and is checked for its own promises. */
+  /** Records a local read, which is checked against its own guarantees instead of linearizability. */
   endLocal(
     begun: Begun & { readonly action: { readonly type: 'read' } },
     node: string,
@@ -48,12 +48,12 @@ export class HistoryRecorder {
     this.#localReads.push({ ...this.#ended(begun, node, outcome), action: begun.action, ...promise });
   }
 
-  /** Records changes that were acknowledged together. `begun` is one of them. */
+  /** Records an acknowledged changeset. The call is that of any of its items. */
   addChangeset({ client, called }: Begun, items: AcknowledgedChangeset['items']): void {
     this.#changesets.push({ client, items, called, returned: this.#moments++ });
   }
 
-  /** Returns the position of a call whose answer has all configs. */
+  /** Returns the logical start time of a read of the whole project. */
   beginWholeRead(): number {
     return this.#moments++;
   }
@@ -70,7 +70,7 @@ export class HistoryRecorder {
     return this.#wholeReads;
   }
 
-  /** Also contains deletions that are still running. */
+  /** Includes deletions that are still in flight. */
   get deletions(): readonly PossibleDeletion[] {
     return [...this.#deletions].flatMap(([{ key, called, action }, returned]) =>
       action.type === 'delete' ? [{ key, expectedVersion: action.expectedVersion, called, returned }] : [],

@@ -5,16 +5,16 @@ import { SentRequests } from '../../../libs/client/test/sent-requests';
 type Counted = Record<string, { readonly n: number }>;
 
 /**
- * A service with the client library. Its listeners must receive every version of each config once and in order, and
- * `get` must return the same. Version n + 1 of each config contains n. Only the first changes after a reconnect may
- * leave versions out, because a restarted node sends the present state instead of earlier changes.
+ * A service that uses the SDK. Its listeners must receive every version of each config once and in order, consistently
+ * with `get`. Version n + 1 of each config contains n. Only the first changes after a reconnect may skip versions,
+ * because a restarted node sends a snapshot instead of earlier changes.
  */
 export class LibraryService {
-  /** The newest version of each key that the listeners have received. */
+  /** The latest version of each key that the listeners have received. */
   readonly versions = new Map<string, number>();
   readonly failures: string[] = [];
   changes = 0;
-  /** The number of versions that it never received, because there was a newer one. */
+  /** The number of versions that were skipped in favor of a newer one. */
   leftOut = 0;
   readonly #newest = new Map<string, unknown>();
   #index = 0;
@@ -23,7 +23,7 @@ export class LibraryService {
 
   private constructor(
     private readonly config: LiveConfigs<Counted>,
-    /** The requests show when the library reconnects, because it does not report that. */
+    /** Reconnects are detected from outgoing requests, because the SDK does not report them. */
     private readonly streams: SentRequests,
   ) {
     config.on((changes) => this.#checkChanges(changes));
@@ -54,7 +54,7 @@ export class LibraryService {
     return this.streams.mostOpen;
   }
 
-  /** Call this before a backup is restored. After the next reconnect the service may receive older versions once. */
+  /** Call this before restoring a backup. After the next reconnect, versions may go backwards once. */
   awaitOtherHistory(): void {
     this.#awaitsOtherHistory = true;
   }
@@ -93,10 +93,11 @@ export class LibraryService {
   }
 
   #compare({ key, before, after, version, index }: ConfigChange): void {
-    if (before !== this.#newest.get(key)) this.failures.push(`${key}: ${version} does not join what was told before`);
-    if (after !== this.config.get(key)) this.failures.push(`${key}: ${version} is not what get gives`);
+    if (before !== this.#newest.get(key))
+      this.failures.push(`${key}: the previous value of version ${version} is not the last one received`);
+    if (after !== this.config.get(key)) this.failures.push(`${key}: version ${version} differs from the result of get`);
     if ((after as Counted[string] | undefined)?.n !== (version ?? 0) - 1)
-      this.failures.push(`${key}: ${version} at ${index} holds ${JSON.stringify(after)}`);
+      this.failures.push(`${key}: version ${version} at index ${index} contains ${JSON.stringify(after)}`);
     this.#newest.set(key, after);
   }
 }

@@ -2,13 +2,13 @@ import { randomBytes } from 'node:crypto';
 import type { Administrator } from './administrator';
 import type { ConfigPlace } from './config-client';
 
-/** Together more than the 64 MiB that the log keeps. */
+/** Together, these exceed the 64 MiB that the log retains. */
 const updates = 90;
 const contentBytes = 900 * 1024;
 
 /**
- * Updates one config until a member that received none of the updates needs a snapshot. Returns its newest version.
- * @param version its present one
+ * Updates one config until a node that missed the updates needs a snapshot. Returns the config's new version.
+ * @param version the config's current version
  */
 export async function writeMoreThanTheLogKeeps(
   admin: Administrator,

@@ -17,7 +17,7 @@ const answer = (status: number, body: Record<string, unknown> = {}): Answer => (
 const read: Action = { type: 'read' };
 const write: Action = { type: 'write', value: '{"n":1}', expectedVersion: 1 };
 
-describe('what an answer says to the checker', () => {
+describe('outcomeOf', () => {
   it.each([
     [read, answer(200, { version: 3, content: { n: 1 } }), { type: 'found', version: 3, value: '{"n":1}' }],
     [read, answer(404, { code: 'config-not-found' }), { type: 'missing' }],
@@ -30,16 +30,16 @@ describe('what an answer says to the checker', () => {
   });
 
   it.each([
-    ['a rollback to other content', write, answer(200, { version: 2, content: { n: 2 } })],
+    ['a rollback to the wrong content', write, answer(200, { version: 2, content: { n: 2 } })],
     ['an internal error', write, answer(500, { code: 'internal-error' })],
-    ['a project that is gone', read, answer(404, { code: 'project-not-found' })],
-    ['an answer without a version', read, answer(200, {})],
-  ])('knows no outcome of %s', (_name, action, given) => {
+    ['a missing project', read, answer(404, { code: 'project-not-found' })],
+    ['a response without a version', read, answer(200, {})],
+  ])('returns undefined for %s', (_name, action, given) => {
     expect(outcomeOf(given, action)).toBeUndefined();
   });
 });
 
-describe('one request', () => {
+describe('send', () => {
   let server: Server;
   let listener: RequestListener;
   let url: string;
@@ -60,14 +60,14 @@ describe('one request', () => {
     return { retryable: isRetryable(found), ambiguous: isAmbiguous(found) };
   };
 
-  it('has been refused for certain when nobody listens, or by a 503', async () => {
+  it('is retryable and unambiguous after a refused connection or a 503', async () => {
     const nobody = send(`http://127.0.0.1:${await freePort()}`, { method: 'GET', path: '/', timeoutMs: 5_000 });
     expect(await kindOf(nobody)).toEqual({ retryable: true, ambiguous: false });
     listener = (_request, response) => void response.writeHead(503).end();
     expect(await kindOf(ask())).toEqual({ retryable: true, ambiguous: false });
   });
 
-  it('may have been done when the connection breaks, the answer is half or late, or by a 504', async () => {
+  it('is ambiguous after a broken connection, a partial or late response, or a 504', async () => {
     const listeners: RequestListener[] = [
       (request) => request.socket.destroy(),
       (request, response) => {

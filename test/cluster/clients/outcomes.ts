@@ -3,8 +3,7 @@ import type { Answer } from './request';
 import { codeOf } from './request';
 
 /**
- * Converts an answer of the API to an outcome for the checker. Returns undefined if the API does not define this
- * answer.
+ * Converts an API response to an outcome for the checker. Returns undefined if the API does not specify this response.
  */
 export function outcomeOf(answer: Answer, action: Action): Outcome | undefined {
   const { status, body } = answer;
@@ -25,6 +24,6 @@ function successOf({ body }: Answer, action: Action): Outcome | undefined {
   const value = JSON.stringify(body['content']);
   if (typeof version !== 'number') return undefined;
   if (action.type === 'read') return { type: 'found', version, value };
-  // Another content in the answer means that a rollback restored the wrong one.
+  // Different content in the response means that a rollback restored the wrong version.
   return value === action.value ? { type: 'done', version } : undefined;
 }

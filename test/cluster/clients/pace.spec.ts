@@ -1,20 +1,20 @@
 import { nextTurn } from './pace';
 
-describe('the pace of a client', () => {
-  it('counts an operation that had to wait from when it was due', async () => {
+describe('nextTurn', () => {
+  it('measures a delayed operation from when it was due', async () => {
     const longAgo = performance.now() - 1_000;
     expect(await nextTurn(longAgo, { paceMs: 0, everyMs: 100 })).toBe(longAgo + 100);
   });
 
-  it('does not begin one before it is due', async () => {
+  it('does not start an operation before it is due', async () => {
     const now = performance.now();
     const due = await nextTurn(now, { paceMs: 0, everyMs: 30 });
     expect(due).toBe(now + 30);
-    // Timers are exact only to a millisecond.
+    // Timers only have millisecond precision.
     expect(performance.now()).toBeGreaterThan(due - 2);
   });
 
-  it('counts from now where there is only a pause', async () => {
+  it('measures from now if there is no fixed interval', async () => {
     const now = performance.now();
     expect(await nextTurn(now - 1_000, { paceMs: 0 })).toBeGreaterThanOrEqual(now);
   });

@@ -1,15 +1,15 @@
 import { setTimeout as wait } from 'node:timers/promises';
 
 export interface Pace {
-  /** The pause between two operations of a client that waits for each. */
+  /** The delay between the end of one operation and the start of the next. */
   readonly paceMs: number;
-  /** Alternatively, the interval at which operations are due. */
+  /** If set, operations are due at this fixed interval instead. */
   readonly everyMs?: number;
 }
 
 /**
- * Waits until the next operation may begin, and returns the time from which its duration counts. With a fixed interval
- * that is when it was due. Otherwise the measurements would lack the operations that an outage delayed.
+ * Waits until the next operation may start, and returns the time from which its latency is measured. With a fixed
+ * interval, that is when it was due, which avoids coordinated omission during an outage.
  */
 export async function nextTurn(lastDue: number, { paceMs, everyMs }: Pace): Promise<number> {
   if (everyMs === undefined) {

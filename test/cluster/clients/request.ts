@@ -8,7 +8,7 @@ export interface Answer {
   readonly headers: Readonly<Record<string, string | readonly string[] | undefined>>;
 }
 
-/** `refused`: nothing was sent, so nothing was executed. `lost`: it may have been executed. */
+/** `refused`: the request was never sent, so it was not executed. `lost`: it may have been executed. */
 export type Reply = Answer | { readonly type: 'refused' } | { readonly type: 'lost'; readonly why: string };
 
 export interface Request {
@@ -23,12 +23,12 @@ const connections = { keepAlive: true, maxSockets: 256 };
 const agent = new Agent(connections);
 let secureAgent = new SecureAgent(connections);
 
-/** From now on the clients trust only certificates of these authorities. Open connections continue. */
+/** Makes new connections trust only these CAs. Open connections are not affected. */
 export function trust(...authorities: readonly string[]): void {
   secureAgent = new SecureAgent({ ...connections, ca: [...authorities] });
 }
 
-/** Sends one request to one node and never repeats it. Never rejects: the reply says what is known. */
+/** Sends one request to one node, without retries. Never rejects: failures are described by the reply. */
 export function send(url: string, { method, path, body, headers, timeoutMs }: Request): Promise<Reply> {
   return new Promise((resolve) => {
     const text = body === undefined ? undefined : JSON.stringify(body);
@@ -41,7 +41,7 @@ export function send(url: string, { method, path, body, headers, timeoutMs }: Re
         ...(text !== undefined && { 'content-type': 'application/json', 'content-length': Buffer.byteLength(text) }),
       },
     });
-    const late = setTimeout(() => outgoing.destroy(new Error(`no answer within ${timeoutMs} ms`)), timeoutMs);
+    const late = setTimeout(() => outgoing.destroy(new Error(`no response within ${timeoutMs} ms`)), timeoutMs);
     const done = (reply: Reply): void => {
       clearTimeout(late);
       resolve(reply);
@@ -54,7 +54,7 @@ export function send(url: string, { method, path, body, headers, timeoutMs }: Re
       incoming.on('data', (chunk: Buffer) => chunks.push(chunk));
       incoming.once('error', (error) => done({ type: 'lost', why: error.message }));
       incoming.once('close', () => {
-        if (!incoming.complete) return done({ type: 'lost', why: 'half an answer' });
+        if (!incoming.complete) return done({ type: 'lost', why: 'incomplete response' });
         const status = incoming.statusCode ?? 0;
         done({ type: 'answer', status, body: parsed(Buffer.concat(chunks)), headers: incoming.headers });
       });
@@ -71,7 +71,7 @@ function parsed(bytes: Buffer): Readonly<Record<string, unknown>> {
   }
 }
 
-/** Whether nothing was executed, and the same request may succeed later. */
+/** Whether the request was definitely not executed, and may succeed if retried. */
 export const isRetryable = (reply: Reply): boolean =>
   reply.type === 'refused' || (reply.type === 'answer' && reply.status === 503);
 
@@ -79,13 +79,13 @@ export const isRetryable = (reply: Reply): boolean =>
 export const isAmbiguous = (reply: Reply): boolean =>
   reply.type === 'lost' || (reply.type === 'answer' && reply.status === 504);
 
-/** Describes the reply for a message. */
+/** Formats a reply for failure messages. */
 export function replyText(reply: Reply): string {
   if (reply.type === 'answer') return `${reply.status} ${JSON.stringify(reply.body)}`;
   return reply.type === 'lost' ? reply.why : 'connection refused';
 }
 
-/** The log index that an answer reflects. */
+/** The log index that a response reflects. */
 export const indexOf = ({ headers }: Answer): number => Number(headers['x-config-index']);
 
 export const codeOf = ({ body }: Answer): string => String(body['code']);

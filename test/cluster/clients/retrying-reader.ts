@@ -10,12 +10,12 @@ import type { RetryingWriter, WriterOptions } from './retrying-writer';
 const defaults = { patienceMs, requestMs: 3_000, paceMs: 5 };
 const retryMs = 25;
 
-/** `own index`: a local read with the index of the newest acknowledged write. */
+/** `own index`: a local read with the index of the latest acknowledged write as `minIndex`. */
 export type ReadKind = 'linearizable' | 'own index';
 
 /**
- * Reads the config of a writer, from one node after the other until it is answered. It fails if an answer is older than
- * the newest write that was acknowledged before the read, or if there is no answer in time.
+ * Reads a writer's config, trying the nodes in turn until one responds. Fails if a response is older than the latest
+ * write acknowledged before the read, or if no node responds in time.
  */
 export class RetryingReader {
   answered = 0;
@@ -23,7 +23,7 @@ export class RetryingReader {
   slowestMs = 0;
   readonly failures: string[] = [];
   readonly #options: WriterOptions;
-  /** The durations of the answered reads since the last call of `drainTimes`. */
+  /** The latencies of the reads since the last call of `drainTimes`. */
   #times: number[] = [];
   #calledAt = 0;
   #node = 0;
@@ -44,13 +44,13 @@ export class RetryingReader {
     this.#running = this.#run();
   }
 
-  /** Resolves when the current read is answered or has failed. */
+  /** Resolves once the current read has completed or failed. */
   async stop(): Promise<void> {
     this.#isStopped = true;
     await this.#running;
   }
 
-  /** Waits for the answer to a read that begins after this call. */
+  /** Waits for a read that starts after this call to complete. */
   async next(): Promise<void> {
     const from = performance.now();
     const isAnswered = (): boolean => {
@@ -58,7 +58,7 @@ export class RetryingReader {
       if (this.failures.length > 0) throw new Error(this.failures.join('\n'));
       return false;
     };
-    await eventually(`a ${this.kind} read of ${this.writer.key} is answered`, isAnswered, patienceMs);
+    await eventually(`a ${this.kind} read of ${this.writer.key} completes`, isAnswered, patienceMs);
   }
 
   drainTimes(): readonly number[] {
@@ -86,7 +86,7 @@ export class RetryingReader {
         return this.#checkAnswer(reply, acknowledged, { due, called }, url);
       if (!isRetryable(reply) && !isAmbiguous(reply)) return this.#fail(`${url}: ${replyText(reply)}`);
       if (performance.now() - called > this.#options.patienceMs)
-        return this.#fail(`given up, at last ${url}: ${replyText(reply)}`);
+        return this.#fail(`gave up; last response from ${url}: ${replyText(reply)}`);
       await wait(retryMs);
     }
   }
@@ -98,7 +98,7 @@ export class RetryingReader {
     url: string,
   ): void {
     const { n } = body['content'] as { readonly n: number };
-    if (n < acknowledged) this.#fail(`${url}: ${n} although ${acknowledged} was acknowledged before`);
+    if (n < acknowledged) this.#fail(`${url} returned ${n}, but ${acknowledged} was already acknowledged`);
     this.answered += 1;
     this.#calledAt = called;
     const tookMs = performance.now() - due;

@@ -7,37 +7,37 @@ import { nextTurn } from './pace';
 import { indexOf, isAmbiguous, isRetryable, replyText } from './request';
 
 export interface WriterOptions {
-  /** A write without an acknowledgement after this time has failed. */
+  /** A write fails if it is not acknowledged within this time. */
   readonly patienceMs: number;
   readonly requestMs: number;
-  /** The pause between two writes. */
+  /** The delay between two writes. */
   readonly paceMs: number;
-  /** Alternatively, the interval at which writes are due, whether the one before is finished or not. */
+  /** If set, writes are due at this fixed interval instead, even if the previous one is still running. */
   readonly everyMs?: number;
 }
 
 const defaults: WriterOptions = { patienceMs, requestMs: 1_000, paceMs: 0 };
 const retryMs = 25;
-/** The most answers that a writer reports after it has given up. */
+/** The maximum number of responses listed when a writer gives up. */
 const mostRefusals = 40;
 
 /**
- * Writes 1, 2, 3, ... into its own config. Each write has an Idempotency-Key and is sent to one node after the other
- * until it is acknowledged. Version n + 1 must contain n, which reveals a write that was lost or executed twice.
+ * Writes 1, 2, 3, ... to its own config. Each write has an Idempotency-Key and is sent to the nodes in turn until it is
+ * acknowledged. Version n + 1 must contain n, which reveals lost or duplicated writes.
  */
 export class RetryingWriter {
-  /** The newest number whose write was acknowledged. */
+  /** The latest acknowledged number. */
   acknowledged = 0;
   attempts = 0;
-  /** The log index in that acknowledgement. */
+  /** The log index of that write. */
   acknowledgedIndex = 0;
-  /** When that acknowledgement came, by `performance.now()`. */
+  /** When that write was acknowledged, by `performance.now()`. */
   acknowledgedAt = 0;
-  /** When that write was sent for the first time. */
+  /** When that write was first sent. */
   calledAt = 0;
   slowestMs = 0;
   readonly failures: string[] = [];
-  /** The durations of the acknowledged writes since the last call of `drainTimes`. */
+  /** The latencies of the acknowledged writes since the last call of `drainTimes`. */
   #times: number[] = [];
   readonly #options: WriterOptions;
   #running: Promise<void> = Promise.resolve();
@@ -57,7 +57,7 @@ export class RetryingWriter {
   async create(): Promise<void> {
     const config = { key: this.key, schemaId: this.place.schemaId, content: { n: 0 } };
     const { modIndex } = await this.admin.do('POST', this.#configs, config);
-    // Readers use the index of the newest write, and may begin before there is another one.
+    // Readers need the index of the latest write, and may start before the first update.
     this.acknowledgedIndex = Number(modIndex);
   }
 
@@ -66,13 +66,16 @@ export class RetryingWriter {
     this.#running = this.#run();
   }
 
-  /** Resolves when the current write is acknowledged or has failed. */
+  /** Resolves once the current write is acknowledged or has failed. */
   async pause(): Promise<void> {
     this.#isPaused = true;
     await this.#running;
   }
 
-  /** Waits for the acknowledgement of a write that begins after this call. Failovers are timed by it, so its steps stay short. */
+  /**
+   * Waits until a write that starts after this call is acknowledged. Polls frequently, because failovers are timed with
+   * it.
+   */
   async next(withinMs = this.#options.patienceMs): Promise<void> {
     const from = performance.now();
     while (this.calledAt < from) {
@@ -88,8 +91,8 @@ export class RetryingWriter {
   }
 
   /**
-   * Compares the history of the config with the acknowledged writes, and returns the differences. Call this only while
-   * the writer pauses.
+   * Compares the config's history with the acknowledged writes, and returns the differences. Call this only while
+   * paused.
    */
   async verify(): Promise<readonly string[]> {
     const found: { version: number; content: { n: number } }[] = [];
@@ -103,7 +106,7 @@ export class RetryingWriter {
       .reverse()
       .filter(({ version, content }, n) => version !== n + 1 || content.n !== n)
       .map((revision) => `${this.key}: ${JSON.stringify(revision)}`);
-    // The last write may have been executed although the writer gave up.
+    // The last write may have been applied even though the writer gave up.
     const isComplete =
       found.length === this.acknowledged + 1 || (this.failures.length > 0 && found.length === this.acknowledged + 2);
     if (!isComplete)
@@ -134,7 +137,7 @@ export class RetryingWriter {
       if (!isRetryable(reply) && !isAmbiguous(reply)) return this.#fail(n, replyText(reply));
       refusals.push(`  ${Math.round(performance.now() - called)} ms ${url}: ${replyText(reply)}`);
       if (performance.now() - called > this.#options.patienceMs)
-        return this.#fail(n, `given up\n${refusals.slice(-mostRefusals).join('\n')}`);
+        return this.#fail(n, `gave up\n${refusals.slice(-mostRefusals).join('\n')}`);
       this.#next += 1;
       await wait(retryMs);
     }
@@ -160,7 +163,7 @@ export class RetryingWriter {
   }
 }
 
-/** Starts writers that use all nodes, each with its own config in one project. */
+/** Starts one writer per config of the project, each using all nodes. */
 export async function startedWriters(
   admin: Administrator,
   place: ConfigPlace,
@@ -173,7 +176,7 @@ export async function startedWriters(
   return writers;
 }
 
-/** Stops the writers, and returns all failures. */
+/** Stops the writers and returns all failures. */
 export async function verifiedWriters(writers: readonly RetryingWriter[]): Promise<readonly string[]> {
   await Promise.all(writers.map((writer) => writer.pause()));
   return (await Promise.all(writers.map((writer) => writer.verify()))).flat();

@@ -16,7 +16,7 @@ async function workedOn(bug: Bug, enough: (workload: Workload) => boolean): Prom
   const workload = new Workload(place, () => targets, new Administrator(() => [service.url]), chance.fork(), 6);
   workload.start();
   try {
-    await eventually('they have done enough', () => enough(workload));
+    await eventually('the clients have done enough work', () => enough(workload));
     return await workload.stop();
   } finally {
     await workload.stop();
@@ -27,8 +27,8 @@ async function workedOn(bug: Bug, enough: (workload: Workload) => boolean): Prom
 const enoughOfAll = ({ counts, recorder }: Workload): boolean =>
   counts.writes > 80 && counts.reads > 80 && recorder.localReads.length > 80 && recorder.changesets.length > 10;
 
-describe('clients and checkers against a service', () => {
-  it('find nothing wrong with a correct one that loses answers and refuses requests', async () => {
+describe('Workload', () => {
+  it('reports no failures for a correct service that drops responses and rejects requests', async () => {
     const report = await workedOn(
       'none',
       (workload) => enoughOfAll(workload) && workload.recorder.operations.some(isUnknown),
@@ -46,10 +46,10 @@ describe('clients and checkers against a service', () => {
     ['lost-writes', /is not linearizable/],
     ['doubled-writes', /is not linearizable/],
     ['local-reads-go-back', /back in time/],
-    ['halved-changesets', /half of a changeset/],
-  ] as const)('find %s', async (bug, what) => {
-    // On a busy machine a run may end before its clients reach the fault.
-    await eventually(`the fault is found: ${what}`, async () => {
+    ['halved-changesets', /part of a changeset/],
+  ] as const)('detects %s', async (bug, what) => {
+    // On a busy machine, a run may end before its clients hit the bug.
+    await eventually(`the bug is detected: ${what}`, async () => {
       const { failures } = await workedOn(bug, enoughOfAll);
       return what.test(failures.join('\n'));
     });

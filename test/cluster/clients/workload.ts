@@ -13,7 +13,7 @@ export interface WorkCounts {
   readonly writes: number;
   readonly reads: number;
   readonly localReads: number;
-  /** The number of those in which a client asked another node for its last write. */
+  /** The number of local reads in which a client read its last write from another node. */
   readonly ownWritesRead: number;
   readonly changesets: number;
   readonly wholeReads: number;
@@ -23,13 +23,13 @@ export interface WorkloadReport extends WorkCounts {
   readonly unknown: number;
   readonly refused: number;
   /**
-   * All failures: histories without an explanation, broken promises of local reads, and answers that the API does not
-   * define.
+   * All failures: non-linearizable histories, violated guarantees of local reads, and responses that the API does not
+   * specify.
    */
   readonly failures: readonly string[];
 }
 
-/** Creates a project with a few configs that the clients change. */
+/** Creates a project and a schema for the clients' configs. */
 export async function aPlace(admin: Administrator, name: string, keys: readonly string[]): Promise<ConfigPlace> {
   const project = await admin.do('POST', '/v1/projects', { name });
   const schema = await admin.do('POST', '/v1/schemas', { name: `schema of ${name}`, content: { type: 'object' } });
@@ -41,7 +41,7 @@ export async function aPlace(admin: Administrator, name: string, keys: readonly 
   };
 }
 
-/** Clients that work at the same time until they are stopped, and what they saw. */
+/** Runs concurrent clients until they are stopped, and checks the history that they observed. */
 export class Workload {
   readonly recorder = new HistoryRecorder();
   readonly #clients: readonly (ConfigClient | ChangesetClient)[];
@@ -54,7 +54,7 @@ export class Workload {
     chance: Chance,
     clients: number,
   ) {
-    // Every fifth client changes several configs together.
+    // Every fifth client uses changesets.
     this.#clients = Array.from({ length: clients }, (_, n) => {
       const Client = n % 5 === 0 ? ChangesetClient : ConfigClient;
       return new Client(`client-${n + 1}`, place, targets, admin, this.recorder, chance.fork());
@@ -65,7 +65,7 @@ export class Workload {
     this.#running = Promise.all(this.#clients.map((client) => client.run()));
   }
 
-  /** The counts until now, without running operations. */
+  /** The counts so far, excluding operations in flight. */
   get counts(): WorkCounts {
     const { operations, localReads, changesets, wholeReads } = this.recorder;
     return {

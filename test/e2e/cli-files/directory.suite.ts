@@ -27,13 +27,13 @@ const set = async (target: string, value: unknown): Promise<void> => {
 const portOf = async (key: string): Promise<string> => (await shell.cg('get', `${key}#/port`)).out.trim();
 const changesets = async (): Promise<number> =>
   (await world.asAdmin('get', `/v1/changesets?projectId=${project.id}`).expect(200)).body.items.length;
-/** A repository with the configs of the project, as somebody begins. */
+/** Pulls the project's configs into `configs/`. */
 const pulled = async (...more: readonly string[]): Promise<void> => {
   expect(await shell.cg('pull', 'configs', ...more)).toMatchObject({ code: 0 });
 };
 
 describe('pull', () => {
-  it('writes a file for each config, and says what git shall pass over', async () => {
+  it('writes one file per config, and keeps its state out of git', async () => {
     await set('web', { port: 1 });
     await set('mail', { port: 2, host: 'a' });
     await pulled();
@@ -49,7 +49,7 @@ describe('pull', () => {
     expect(await shell.git('status', '--short', '--untracked-files=all', 'configs')).not.toContain('.cg');
   });
 
-  it('changes only what the server changed: comments, files of others and changes of mine stay', async () => {
+  it('applies only server changes, and keeps comments, unrelated files and local edits', async () => {
     for (const key of ['web', 'mail', 'both']) await set(key, { port: 1, host: 'a' });
     await pulled('--format', 'yaml');
     const commented = '# of the shop\nhost: a   # for now\nport: 1\n';
@@ -60,7 +60,7 @@ describe('pull', () => {
     await set('web#/port', 2);
     await set('both#/port', 2);
     const again = await shell.cg('pull', 'configs');
-    expect(again).toMatchObject({ code: 1, err: like(/both is left as it is. It was changed here and on the server/) });
+    expect(again).toMatchObject({ code: 1, err: like(/Skipped both. It changed both locally and on the server/) });
     expect(shell.read('configs/web.yaml')).toBe(commented.replace('port: 1', 'port: 2'));
     expect(shell.read('configs/mail.yaml')).toBe('port: 7\nhost: a\n');
     expect(shell.read('configs/both.yaml')).toBe('port: 7\nhost: a\n');
@@ -79,7 +79,7 @@ describe('pull', () => {
   });
 });
 
-it('pull and apply leave every number beside the changed member as it was written', async () => {
+it('pull and apply preserve the number literals of unchanged fields', async () => {
   schema = unique('any');
   await world.aSchema({}, schema);
   const text = '{\n  "port": 1,\n  "id": 9223372036854775807,\n  "rate": 1.50\n}\n';
@@ -94,7 +94,7 @@ it('pull and apply leave every number beside the changed member as it was writte
   expect(shell.read('configs/web.json')).toBe(text.replace('1,', '3,'));
 });
 
-it('pull: Ctrl-C in the middle leaves all files whole, and ends with 130', async () => {
+it('pull leaves complete files when it is interrupted by Ctrl-C', async () => {
   const keys = Array.from({ length: 150 }, (_, n) => `k${n}`);
   mkdirSync(join(shell.folder, 'made'));
   for (const key of keys) shell.write(`made/${key}.json`, '{"port": 1}');
@@ -111,39 +111,39 @@ it('pull: Ctrl-C in the middle leaves all files whole, and ends with 130', async
   expect(await shell.cg('diff', 'configs')).toMatchObject({ code: 0 });
 });
 
-it('pull: names a config whose file no disk takes, and brings the others', async () => {
+it('pull skips a config whose file name is too long, and writes the others', async () => {
   const long = 'k'.repeat(253);
   for (const key of ['web', long]) await set(key, { port: 1 });
   const pull = await shell.cg('pull', 'configs');
   expect(pull).toMatchObject({
     code: 1,
-    err: like(/^Wrote 1 file\..*\nk{253} is left as it is. This disk takes no name/),
+    err: like(/^Wrote 1 file\..*\nSkipped k{253}\. Its file name is too long/),
   });
   expect(readdirSync(join(shell.folder, 'configs')).sort()).toEqual(['.cg', '.schemas.yaml', 'web.json']);
-  // It has no file, and is not deleted for that.
+  // The missing file does not cause the config to be pruned.
   expect(await shell.cg('apply', 'configs', '--prune')).toMatchObject({ code: 0, out: '' });
   expect(await portOf(long)).toBe('1');
 });
 
-describe('a disk that takes no more', () => {
-  it('is named by pull with the file, and the next pull goes on', async () => {
+describe('a full disk', () => {
+  it('makes pull name the failed file, and the next pull continues', async () => {
     await set('web', { port: 1 });
     await set('wide', { port: 1, host: 'a'.repeat(5_000) });
     expect(await shell.bash('ulimit -f 1; cg pull configs', {})).toMatchObject({
       code: 2,
-      err: like(/^configs\/wide\.json cannot be written: file too large\.\nWrote 1 file before that\./),
+      err: like(/^Cannot write configs\/wide\.json: file too large\.\nWrote 1 file before the error\./),
     });
     expect(readdirSync(join(shell.folder, 'configs')).sort()).toEqual(['.cg', 'web.json']);
     expect(await shell.cg('pull', 'configs')).toMatchObject({ code: 0, err: like(/^Wrote 1 file\./) });
   });
 
-  it('is told by apply as what it is: the server has the change', async () => {
+  it('makes apply warn but succeed, because the server has the change', async () => {
     await set('web', { port: 1 });
     await pulled();
     shell.write('configs/web.json', '{"port": 2}');
     expect(await shell.bash('ulimit -f 0; cg apply configs', {})).toMatchObject({
       code: 0,
-      err: like(/^The next run cannot tell .*versions\.json cannot be written: file too large\.\nChanged 1 config of/),
+      err: like(/^Could not record .*: Cannot write .*versions\.json: file too large\.\nChanged 1 config in/),
     });
     expect(await portOf('web')).toBe('2');
     await pulled();
@@ -151,16 +151,19 @@ describe('a disk that takes no more', () => {
   });
 });
 
-it('pull: ends its work when nobody reads its messages', async () => {
+it('pull finishes even if stderr is closed', async () => {
   await set('web', { port: 1 });
   expect(await shell.bash('cg pull configs 2>&1 | true', {})).toMatchObject({ code: 0 });
 });
 
-it.each(['pull', 'diff', 'apply'])('%s: asks for a directory whose name is empty', async (command) => {
-  expect(await shell.cg(command, '')).toMatchObject({ code: 2, err: like(/It is empty: name a directory/) });
+it.each(['pull', 'diff', 'apply'])('%s rejects an empty directory argument', async (command) => {
+  expect(await shell.cg(command, '')).toMatchObject({
+    code: 2,
+    err: like(/Expected a directory, but the argument is empty/),
+  });
 });
 
-it('apply: names all new configs without a schema at once, in lines to copy', async () => {
+it('apply lists all new configs without a schema, as lines for the schemas file', async () => {
   mkdirSync(join(shell.folder, 'made'));
   for (const key of ['web', 'mail', 'null']) shell.write(`made/${key}.json`, '{"port": 1}');
   const { code, err } = await shell.cg('apply', 'made');
@@ -173,17 +176,20 @@ it('apply: names all new configs without a schema at once, in lines to copy', as
 });
 
 describe('pull --force', () => {
-  it('writes again what is damaged or removed, and a key that is nowhere is named', async () => {
+  it('rewrites invalid and removed files, and reports an unknown key', async () => {
     for (const key of ['web', 'mail']) await set(key, { port: 1 });
     await pulled();
     const whole = shell.read('configs/web.json');
     shell.write('configs/web.json', '');
     rmSync(join(shell.folder, 'configs', 'mail.json'));
-    expect(await shell.cg('pull', 'configs', 'nosuch')).toMatchObject({ code: 2, err: like(/no config "nosuch"/) });
+    expect(await shell.cg('pull', 'configs', 'nosuch')).toMatchObject({
+      code: 2,
+      err: like(/Config "nosuch" was not found/),
+    });
     expect(await shell.cg('pull', 'configs')).toMatchObject({ code: 1, err: like(/web\.json.*\n.*--force/) });
     expect(await shell.cg('pull', 'configs', 'mail')).toMatchObject({
       code: 0,
-      err: like(/mail has no file any more/),
+      err: like(/The file for mail was removed/),
     });
     await pulled('--force');
     expect([shell.read('configs/web.json'), shell.read('configs/mail.json')]).toEqual([whole, whole]);
@@ -191,7 +197,7 @@ describe('pull --force', () => {
 });
 
 describe('apply', () => {
-  it('sends nothing when nothing differs, however the files are written', async () => {
+  it('sends nothing if the values are equal, whatever the file format', async () => {
     await set('web', { port: 1, host: 'a' });
     await set('mail', { port: 2 });
     await pulled();
@@ -204,15 +210,15 @@ describe('apply', () => {
     expect(await changesets()).toBe(before);
   });
 
-  it('diff shows what the server has changed since the last pull', async () => {
+  it('diff shows server changes since the last pull', async () => {
     await set('web', { port: 1 });
     await pulled();
     await set('web', { port: 2 });
-    const shown = '< web  (changed on the server: cg pull)\n    /port 1 → 2\n';
+    const shown = '< web  (changed on the server; run cg pull)\n    /port 1 → 2\n';
     expect(await shell.cg('diff', 'configs')).toMatchObject({ code: 1, out: shown });
   });
 
-  it('changes all that was changed in one step, after showing it', async () => {
+  it('previews all changes and applies them in one changeset', async () => {
     await set('web', { port: 1 });
     await set('gone', { port: 1 });
     await pulled();
@@ -230,7 +236,11 @@ describe('apply', () => {
     expect(await portOf('web')).toBe('1');
     const before = await changesets();
     const applied = await shell.cg('apply', 'configs', '--note', 'by git');
-    expect(applied).toMatchObject({ code: 0, out: shown, err: like(/gone has no file any more. --prune deletes it/) });
+    expect(applied).toMatchObject({
+      code: 0,
+      out: shown,
+      err: like(/The file for gone was removed. Use --prune to delete the config/),
+    });
     expect(await changesets()).toBe(before + 1);
     expect((await shell.cg('get', 'new', '--raw')).out).toBe('{"port":3,"host":"10"}\n');
     expect((await shell.cg('history', 'web')).out).toContain('by git');
@@ -238,7 +248,7 @@ describe('apply', () => {
     expect(await shell.cg('diff', 'configs')).toMatchObject({ code: 0 });
   });
 
-  it('names the line that the schema refuses, or that cannot be read, and changes nothing', async () => {
+  it('reports the line of a schema or syntax error, and changes nothing', async () => {
     for (const key of ['web', 'mail']) await set(key, { port: 1 });
     await pulled('--format', 'yaml');
     shell.write('configs/mail.yaml', 'port: 2\n');
@@ -255,44 +265,50 @@ describe('apply', () => {
     const unread = await shell.cg('apply', 'configs');
     expect(unread).toMatchObject({
       code: 1,
-      err: like(/mail\.yaml: .*0xFC at line 2.*\n.*web\.yaml:1: 1_000 is a number to some/),
+      err: like(/mail\.yaml: .*0xFC at line 2.*\n.*web\.yaml:1: 1_000 is a number in some YAML parsers/),
     });
     expect(await portOf('mail')).toBe('1');
   });
 
-  it('overwrites nothing that somebody else changed', async () => {
+  it('does not overwrite a concurrent change', async () => {
     await set('web', { port: 1 });
     await pulled();
     shell.write('configs/web.json', '{"port": 2}');
     await set('web#/port', 3);
     expect(await shell.cg('apply', 'configs')).toMatchObject({
       code: 1,
-      err: like(/^Nothing was changed. web: .* cg pull configs web --force brings it, and keeps your text/),
+      err: like(/^Nothing was changed. Conflict in web: .* keep a copy of yours .*: cg pull configs web --force/),
     });
     rmSync(join(shell.folder, 'configs', '.cg'), { recursive: true });
-    expect(await shell.cg('apply', 'configs')).toMatchObject({ code: 1, err: like(/^Nothing was changed. web: /) });
+    expect(await shell.cg('apply', 'configs')).toMatchObject({
+      code: 1,
+      err: like(/^Nothing was changed. Conflict in web: /),
+    });
     expect(await portOf('web')).toBe('3');
   });
 
-  it('knows what the files come from since it found them equal, as in a new clone', async () => {
+  it('records the base once the files match the server, as in a fresh clone', async () => {
     await set('web', { port: 1, host: 'a' });
     await pulled();
     rmSync(join(shell.folder, 'configs', '.cg'), { recursive: true });
     expect(await shell.cg('apply', 'configs')).toMatchObject({ code: 0, err: like(/^Nothing to change in/) });
     await set('web#/port', 3);
     shell.write('configs/web.json', '{"port": 1, "host": "b"}');
-    expect(await shell.cg('apply', 'configs')).toMatchObject({ code: 0, err: like(/has what others changed in web/) });
+    expect(await shell.cg('apply', 'configs')).toMatchObject({
+      code: 0,
+      err: like(/Merged the server's changes to web/),
+    });
     expect((await shell.cg('get', 'web', '--raw')).out).toBe('{"port":3,"host":"b"}\n');
   });
 
-  it('refuses more than a changeset takes before anything is sent', async () => {
+  it('rejects an oversized changeset before sending anything', async () => {
     mkdirSync(join(shell.folder, 'configs'));
     const keys = Array.from({ length: 201 }, (_, n) => `k${n}`);
     for (const key of keys) shell.write(`configs/${key}.json`, '{"port": 1}');
     shell.write('configs/.schemas.yaml', keys.map((key) => `${key}: ${schema}\n`).join(''));
     expect(await shell.cg('apply', 'configs')).toMatchObject({
       code: 2,
-      err: like(/201 configs.*at most 200.*Nothing was sent/),
+      err: like(/201 configs.*the limit is 200.*Nothing was sent/),
     });
     expect(await shell.cg('apply', 'configs', 'k1', 'k2')).toMatchObject({ code: 0, err: like(/^Changed 2 configs/) });
   });

@@ -21,7 +21,7 @@ afterEach(() => shell.remove());
 const written = (value: object): void => shell.write('configs/web.json', JSON.stringify(value));
 const stored = async (): Promise<unknown> => JSON.parse((await shell.cg('get', 'web')).out);
 
-/** Somebody presses Ctrl-C when the server has made the change, and before its answer is there. */
+/** Interrupts `cg apply` after the server has applied the change, but before the response arrives. */
 async function applyAndEnd(): Promise<void> {
   const relay = async (asked: IncomingMessage, response: ServerResponse): Promise<void> => {
     const { method = '', url = '', headers } = asked;
@@ -35,13 +35,13 @@ async function applyAndEnd(): Promise<void> {
   await once(way, 'listening');
   const there = { CG_URL: `http://127.0.0.1:${(way.address() as AddressInfo).port}` };
   const applying = shell.start(['apply', 'configs'], there);
-  expect(await endOf(applying)).toMatchObject({ code: 130, err: like(/the change may have been made\.\n$/) });
+  expect(await endOf(applying)).toMatchObject({ code: 130, err: like(/The change may have been applied\.\n$/) });
   way.closeAllConnections();
   way.close();
 }
 
-describe('after a cg apply that was ended while its change arrived', () => {
-  it('the next one changes the same value once more, or takes it back', async () => {
+describe('after cg apply is interrupted while its change is in flight', () => {
+  it('the next run can change or revert the same value', async () => {
     written({ port: 2, host: 'a' });
     await applyAndEnd();
     expect(await stored()).toEqual({ port: 2, host: 'a' });
@@ -53,7 +53,7 @@ describe('after a cg apply that was ended while its change arrived', () => {
     expect(await shell.cg('apply', 'configs')).toMatchObject({ code: 0, out: '~ web\n    /port 4 → 3\n' });
   });
 
-  it('what somebody else has changed before still stays', async () => {
+  it("the next run keeps another user's earlier change", async () => {
     await shell.cg('set', 'web#/host', 'b');
     written({ port: 2, host: 'a' });
     await applyAndEnd();

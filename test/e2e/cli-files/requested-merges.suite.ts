@@ -8,9 +8,9 @@ import { unique } from '../../support/world';
 
 let world: World;
 let project: TestProject;
-/** A pipeline with a token of somebody who administers the project. */
+/** A CI pipeline with the API token of a project administrator. */
 let pipeline: CommandLine;
-/** Approves, and sometimes changes something without git. */
+/** A reviewer who also makes changes outside of git. */
 let bob: Session;
 let hands: CommandLine;
 
@@ -39,11 +39,11 @@ const write = (key: string, port: number): void =>
 
 async function commit(email = 'ada@example.com'): Promise<string> {
   await pipeline.git('add', '--all');
-  await pipeline.git('commit', '--quiet', '--allow-empty', '-m', 'configs', `--author=Somebody <${email}>`);
+  await pipeline.git('commit', '--quiet', '--allow-empty', '-m', 'configs', `--author=Author <${email}>`);
   return pipeline.git('rev-parse', 'HEAD');
 }
 
-/** The job of a merge, whose base is the commit of the last job that succeeded. */
+/** Runs the CI job of a merge. Its base is the commit of the last successful job. */
 async function job(head: string, base: string, ...more: readonly string[]): Promise<CommandEnd> {
   await pipeline.git('checkout', '--quiet', '-B', 'main', head);
   rmSync(join(pipeline.folder, 'configs', '.cg'), { recursive: true, force: true });
@@ -77,16 +77,20 @@ async function ports(): Promise<Readonly<Record<string, number>>> {
 const web = '~ web\n    /port 1 → 2\n';
 const mail = '~ mail\n    /port 1 → 3\n';
 
-describe('a merge that leaves a request', () => {
-  it('the next merge replaces it and brings both, until one is published', async () => {
+describe('a merge that opens a change request', () => {
+  it('is replaced by the next merge, which includes both changes, until one is published', async () => {
     const first = await commit();
     write('web', 2);
     const second = await commit();
-    expect(await job(second, first)).toMatchObject({ code: 0, out: web, err: like(/^Left request /) });
+    expect(await job(second, first)).toMatchObject({ code: 0, out: web, err: like(/^Opened change request /) });
     expect(await ports()).toMatchObject({ web: 1 });
-    // Its job runs again: what was approved stays so.
+    // Rerunning the job keeps the change request, and therefore its approvals.
     const [left] = await requests();
-    expect(await job(second, first)).toMatchObject({ code: 0, out: web, err: like(/ asks for this already\.\n$/) });
+    expect(await job(second, first)).toMatchObject({
+      code: 0,
+      out: web,
+      err: like(/ already contains these changes\.\n$/),
+    });
     expect(await requests()).toMatchObject([{ id: left?.id }]);
 
     write('mail', 3);
@@ -96,8 +100,12 @@ describe('a merge that leaves a request', () => {
     expect(await job(third, second)).toMatchObject({ code: 0, out: all });
     expect(await requests()).toMatchObject([{ state: 'open' }]);
     const older = await job(second, first);
-    expect(older).toMatchObject({ code: 1, out: '', err: like(/^Nothing was changed\. Request .* is newer than/) });
-    // Neither does it count that somebody rejected or withdrew it.
+    expect(older).toMatchObject({
+      code: 1,
+      out: '',
+      err: like(/^Nothing was changed\. Change request .* is newer than/),
+    });
+    // A rejected or withdrawn change request is included in the next one too.
     const [{ id } = { id: '' }] = await requests();
     expect(await hands.cg('withdraw', id)).toMatchObject({ code: 0 });
     await pipeline.git('checkout', '--quiet', '-B', 'main', third);
@@ -106,18 +114,18 @@ describe('a merge that leaves a request', () => {
     await publish();
     expect(await ports()).toEqual({ web: 2, mail: 3 });
 
-    // From here on, only what comes after it is new, also if somebody has undone a part.
+    // Once published, only later commits count, even if part of the change was undone.
     await hands.cg('set', 'web#/port', '1', '--emergency', 'It does not start.');
     write('mail', 4);
     const fifth = await commit();
     expect(await job(fifth, fourth)).toMatchObject({
       code: 0,
       out: '~ mail\n    /port 3 → 4\n',
-      err: like(/^web was changed on the server alone/),
+      err: like(/^Skipped web: it was only changed on the server/),
     });
   });
 
-  it('keeps what was changed on the server in between, and names what both have changed', async () => {
+  it('keeps changes made on the server in the meantime, and reports conflicts', async () => {
     const first = await commit();
     write('web', 2);
     const second = await commit();
@@ -134,25 +142,25 @@ describe('a merge that leaves a request', () => {
     expect(await job(fourth, third)).toMatchObject({ code: 0, out: '~ web\n    /port 2 → 5\n' });
     await hands.cg('set', 'web#/port', '6', '--emergency', 'Too slow.');
     write('mail', 4);
-    const err = like(/web#\/port is 5 in the file, and 6 on the server/);
+    const err = like(/web#\/port is 5 in the file, but 6 on the server/);
     expect(await job(await commit(), fourth)).toMatchObject({ code: 1, out: '', err });
   });
 
-  it('is withdrawn when a later merge takes everything back', async () => {
+  it('is withdrawn when a later merge reverts everything', async () => {
     const first = await commit();
     write('web', 2);
     const second = await commit();
     expect(await job(second, first)).toMatchObject({ code: 0, out: web });
     write('web', 1);
-    const back = { code: 0, out: '', err: like(/^Nothing to change in .*\nWithdrew request \w{8}, which/) };
+    const back = { code: 0, out: '', err: like(/^Nothing to change in .*\nWithdrew change request \w{8}, which/) };
     expect(await job(await commit(), second)).toMatchObject(back);
     expect(await requests()).toEqual([]);
   });
 
-  it('nobody approves what they have written themselves', async () => {
+  it('cannot be approved by one of its commit authors', async () => {
     const first = await commit();
     write('web', 2);
-    // No address for the server, which would refuse the whole request.
+    // An invalid address, for which the server would reject the whole change request.
     await commit('root@laptop');
     write('mail', 3);
     const third = await commit(bob.email);
@@ -165,11 +173,15 @@ describe('a merge that leaves a request', () => {
     });
   });
 
-  it('a pull request shows what its merge would ask for, and a refused value its line', async () => {
+  it('is previewed by a dry run, which reports the line of an invalid value', async () => {
     const first = await commit();
     write('web', 2);
     const second = await commit();
-    const dry = { code: 0, out: web, err: like(/ would take this\. Somebody else has to approve it: --request/) };
+    const dry = {
+      code: 0,
+      out: web,
+      err: like(/^Dry run: the changes are valid for .*\. Approval is required: use --request/),
+    };
     expect(await job(second, first, '--dry-run')).toMatchObject(dry);
     expect(await requests()).toEqual([]);
     write('web', 0);

@@ -9,7 +9,7 @@ import { unique } from '../../support/world';
 let world: World;
 let project: TestProject;
 let shell: CommandLine;
-/** Works on the same project, and knows nothing of the repository. */
+/** A colleague who changes the same project without using the repository. */
 let bob: Session;
 
 beforeAll(async () => void (world = await sharedWorld()));
@@ -24,7 +24,7 @@ beforeEach(async () => {
 });
 afterEach(() => shell.remove());
 
-/** The ports of all configs that the server has. */
+/** Returns the port of each config on the server. */
 async function ports(): Promise<Readonly<Record<string, number>>> {
   const { body } = await world.asAdmin('get', `/v1/projects/${project.id}/configs?include=content`).expect(200);
   const items = body.items as readonly { key: string; content: { port: number } }[];
@@ -47,15 +47,15 @@ async function commit(): Promise<string> {
   return shell.git('rev-parse', 'HEAD');
 }
 
-/** A job of a pipeline: it checks out a commit, and knows nothing of pulls. */
+/** Runs a CI job, which checks out a commit and has no record of earlier pulls. */
 async function job(commitOfJob: string, base: string): Promise<CommandEnd> {
   await shell.git('checkout', '--quiet', commitOfJob);
   rmSync(join(shell.folder, 'configs', '.cg'), { recursive: true, force: true });
   return shell.cg('apply', 'configs', '--prune', '--base', base);
 }
 
-describe('in a pipeline', () => {
-  it('the job of an old commit takes nothing back that came since, whatever its base is', async () => {
+describe('cg apply in CI', () => {
+  it("never reverts later changes when an old commit's job runs, whatever its base", async () => {
     const first = await commit();
     write('web', 2);
     const second = await commit();
@@ -67,16 +67,20 @@ describe('in a pipeline', () => {
     expect(await job(third, second)).toMatchObject({ code: 0 });
     const now = { web: 3, mail: 1, old: 1, new: 5 };
     expect(await ports()).toEqual(now);
-    const older = { code: 2, out: '', err: like(/^Nothing was changed. Checked out is .* older than the base/) };
+    const older = {
+      code: 2,
+      out: '',
+      err: like(/^Nothing was changed. The checked-out commit .* older than the base/),
+    };
     expect(await job(second, third)).toMatchObject(older);
-    // Somebody sets what the base has. Only the history tells that a newer commit was applied before.
+    // Bob restores the base's value, so only the history shows that a newer commit was already applied.
     await bobSets('web', { port: 1 });
-    const newer = { code: 1, out: '', err: like(/^Nothing was changed. web was applied from commit .* already/) };
+    const newer = { code: 1, out: '', err: like(/^Nothing was changed. web was already applied from commit/) };
     expect(await job(second, first)).toMatchObject(newer);
     expect(await ports()).toEqual({ ...now, web: 1 });
   });
 
-  it('the last job again: what somebody has undone or deleted on the server stays so', async () => {
+  it('keeps server-side undos and deletions when the last job is rerun', async () => {
     const first = await commit();
     write('web', 2);
     rmSync(join(shell.folder, 'configs', 'old.json'));
@@ -85,22 +89,24 @@ describe('in a pipeline', () => {
     shell.write('configs/.schemas.yaml', `${shell.read('configs/.schemas.yaml')}new: ${schema}\n`);
     const second = await commit();
     expect(await job(second, first)).toMatchObject({ code: 0, err: like(/^Changed 3 configs/) });
-    // 2 was a mistake, and `old` is needed.
+    // Bob reverts all three changes on the server.
     await bobSets('web', { port: 1 });
     await world.as(bob, 'delete', `/v1/projects/${project.id}/configs/new?expectedVersion=1`).expect(204);
     const { body } = await world.asAdmin('get', `/v1/schemas?q=${schema}`).expect(200);
     const old = { key: 'old', schemaId: body.items[0].id, content: { port: 1, host: 'a' } };
     await world.as(bob, 'post', `/v1/projects/${project.id}/configs`).send(old).expect(201);
-    const kept = like(/new was deleted on the server alone.*\nweb was changed on the server alone/);
+    const kept = like(
+      /Skipped new: it was only deleted on the server.*\nSkipped web: it was only changed on the server/,
+    );
     expect(await job(second, first)).toMatchObject({ code: 0, out: '', err: kept });
     expect(await ports()).toEqual({ web: 1, mail: 1, old: 1 });
-    // The next merge leaves it too, and brings its own.
+    // The next merge applies only its own change.
     write('mail', 4);
     expect(await job(await commit(), first)).toMatchObject({ code: 0, err: like(/Changed 1 config/) });
     expect(await ports()).toEqual({ web: 1, mail: 4, old: 1 });
   });
 
-  it('a squashed or force-pushed branch: a base that is no part of the history is refused', async () => {
+  it('rejects a base that is not an ancestor, as after a squash or force-push', async () => {
     const first = await commit();
     await shell.git('checkout', '--quiet', '-b', 'feature');
     write('web', 2);
@@ -110,15 +116,15 @@ describe('in a pipeline', () => {
     await shell.git('checkout', '--quiet', '-b', 'squashed', first);
     write('web', 3);
     const squashed = await commit();
-    const refused = { code: 2, out: '', err: like(/no part of the history.*--base "\$\(git merge-base /) };
+    const refused = { code: 2, out: '', err: like(/not an ancestor.*--base "\$\(git merge-base /) };
     expect(await job(squashed, feature)).toMatchObject(refused);
-    // Both changed the port of web.
-    const err = like(/web#\/port is 3 in the file, and 2 on the server/);
+    // Both sides changed the port of web.
+    const err = like(/web#\/port is 3 in the file, but 2 on the server/);
     expect(await job(squashed, first)).toMatchObject({ code: 1, out: '', err });
     expect(await ports()).toEqual({ web: 2, mail: 7, old: 1 });
   });
 
-  it('a shallow clone: what it cannot see is refused, and the base one commit before works', async () => {
+  it('rejects a shallow clone that lacks the history, and accepts one that includes the base', async () => {
     const first = await commit();
     write('web', 2);
     const second = await commit();
@@ -130,7 +136,7 @@ describe('in a pipeline', () => {
     };
     const lacking = { code: 2, out: '', err: like(/fetch-depth: 0/) };
     expect(await shell.cg('apply', await clone(1), '--prune', '--base', second)).toMatchObject(lacking);
-    // Both commits are there, and what was between them is not.
+    // Both commits are present, but the one between them is not.
     await shell.git('-C', 'clone-1', 'fetch', '--quiet', '--depth=1', 'origin', first);
     expect(await shell.cg('apply', 'clone-1/configs', '--prune', '--base', first)).toMatchObject(lacking);
     const applied = await shell.cg('apply', await clone(2), '--prune', '--base', 'HEAD^1');
@@ -138,7 +144,7 @@ describe('in a pipeline', () => {
     expect(await ports()).toEqual({ web: 1, mail: 2, old: 1 });
   });
 
-  it('two jobs at once, and somebody at the server: each change arrives once, or is told', async () => {
+  it('applies each change once or reports a conflict, with two concurrent jobs and a direct change', async () => {
     const first = await commit();
     write('web', 2);
     await commit();
@@ -154,7 +160,7 @@ describe('in a pipeline', () => {
     expect(await ports()).toEqual({ web: 2, mail: 3, old: 9 });
   });
 
-  it('a renamed folder is followed, and one that has lost its files deletes nothing', async () => {
+  it('follows a renamed directory, and prunes nothing from an emptied one', async () => {
     const first = await commit();
     await shell.git('mv', 'configs', 'settings');
     shell.write('settings/web.json', '{"port": 2, "host": "a"}');
@@ -162,31 +168,35 @@ describe('in a pipeline', () => {
     await bobSets('mail', { port: 7 });
     const renamed = await shell.cg('apply', 'settings', '--prune', '--base', first);
     expect(renamed).toMatchObject({ code: 0, out: '~ web\n    /port 1 → 2\n' });
-    // The workflow still names the former folder.
+    // The workflow still uses the old directory.
     mkdirSync(join(shell.folder, 'configs'));
     renameSync(join(shell.folder, 'settings/.schemas.yaml'), join(shell.folder, 'configs/.schemas.yaml'));
     await commit();
     const emptied = await shell.cg('apply', 'configs', '--prune', '--base', first);
-    expect(emptied).toMatchObject({ code: 1, out: '', err: like(/configs has no file of a config at all/) });
+    expect(emptied).toMatchObject({ code: 1, out: '', err: like(/configs contains no config files/) });
     expect(await ports()).toEqual({ web: 2, mail: 7, old: 1 });
   });
 });
 
-describe('--prune deletes nothing while a file may still be meant', () => {
+describe('--prune deletes nothing if a file may be missing by accident', () => {
   const prune = (...more: readonly string[]) => shell.cg('apply', 'configs', '--prune', ...more);
 
   it.each([
     ['web.json.txt', 'web.json.txt'],
-    ['an own folder', 'services/web.json'],
-    ['a copy of an editor', 'web.json~'],
-  ])('it has become %s', async (_what, path) => {
+    ['a file in a subdirectory', 'services/web.json'],
+    ['an editor backup', 'web.json~'],
+  ])('because it became %s', async (_what, path) => {
     const first = await commit();
     await bobSets('web', { port: 1, host: 'b' });
     expect(await shell.cg('pull', 'configs')).toMatchObject({ code: 0 });
     mkdirSync(join(shell.folder, 'configs', 'services'), { recursive: true });
     renameSync(join(shell.folder, 'configs/web.json'), join(shell.folder, 'configs', path));
     rmSync(join(shell.folder, 'configs/old.json'));
-    const doubt = { code: 1, out: '', err: like(new RegExp(`configs/${path} seems to be web, and is not read`)) };
+    const doubt = {
+      code: 1,
+      out: '',
+      err: like(new RegExp(`configs/${path} looks like the file for web, but is not read`)),
+    };
     expect(await prune()).toMatchObject(doubt);
     await commit();
     await bobSets('web', { port: 1, host: 'a' });
@@ -194,7 +204,7 @@ describe('--prune deletes nothing while a file may still be meant', () => {
     expect(await ports()).toEqual({ web: 1, mail: 1, old: 1 });
   });
 
-  it('git ignores it since, so that only some have it', async () => {
+  it('because git now ignores it', async () => {
     const first = await commit();
     shell.write('.gitignore', 'configs/web.json\n');
     await shell.git('rm', '--quiet', '--cached', 'configs/web.json');
@@ -204,14 +214,14 @@ describe('--prune deletes nothing while a file may still be meant', () => {
     expect(ended).toMatchObject({
       code: 1,
       out: '',
-      err: like(/web\.json is left out by git, and may exist elsewhere/),
+      err: like(/web\.json is excluded by git and may exist elsewhere/),
     });
     expect(await ports()).toEqual({ web: 1, mail: 1, old: 1 });
   });
 });
 
-describe('two people change one config', () => {
-  it('different members: apply and pull bring both, into the file too', async () => {
+describe('concurrent changes to one config', () => {
+  it('to different fields are merged by apply and pull, including into the file', async () => {
     write('web', 2);
     write('mail', 2);
     await bobSets('web', { host: 'b' });
@@ -224,19 +234,19 @@ describe('two people change one config', () => {
     expect(await shell.cg('diff', 'configs')).toMatchObject({ code: 0, out: '' });
   });
 
-  it('the same member: each way on is named, and works', async () => {
+  it('to the same field conflict, and the suggested commands resolve it', async () => {
     write('web', 2);
     await bobSets('web', { port: 3, host: 'b' });
     const refused = await shell.cg('apply', 'configs');
     const keep = "cg set 'web#/port' 2";
     expect(refused).toMatchObject({ code: 1, out: '' });
-    expect(refused.err).toContain(`web#/port is 2 in the file, and 3 on the server. To keep yours: ${keep}\n`);
+    expect(refused.err).toContain(`web#/port is 2 in the file, but 3 on the server. To keep yours: ${keep}\n`);
     expect(await shell.bash(keep, {})).toMatchObject({ code: 0 });
     expect(await shell.cg('pull', 'configs')).toMatchObject({ code: 0 });
     expect(JSON.parse(shell.read('configs/web.json'))).toEqual({ port: 2, host: 'b' });
   });
 
-  it('in an editor: different members come together, and the same one is named', async () => {
+  it('during cg edit are merged, unless they affect the same field', async () => {
     const edit = (port: number) => {
       // The other change arrives while the editor is open.
       shell.write(
@@ -245,21 +255,24 @@ describe('two people change one config', () => {
       );
       return shell.bash('cg edit web', { EDITOR: 'sh edit.sh' });
     };
-    expect(await edit(1)).toMatchObject({ code: 0, err: 'web is at version 3.\n  /host "a" → "b"\n' });
+    expect(await edit(1)).toMatchObject({ code: 0, err: 'Updated web to version 3.\n  /host "a" → "b"\n' });
     await bobSets('web', { port: 1 });
-    expect(await edit(2)).toMatchObject({ code: 1, err: like(/else has changed web#\/port too, in version 5\.\n/) });
+    expect(await edit(2)).toMatchObject({
+      code: 1,
+      err: like(/conflicts with version 5, which also changed web#\/port\.\n/),
+    });
     expect(await ports()).toMatchObject({ web: 3 });
   });
 
-  it('git brings what a colleague has applied: an edit of it is no conflict', async () => {
+  it("do not conflict if the colleague's change arrived through git", async () => {
     await commit();
-    // The colleague applies and pushes; here it arrives by `git pull`.
+    // The colleague applies and pushes, and the change arrives here with `git pull`.
     await bobSets('web', { port: 3 });
     write('web', 3);
     await commit();
     write('web', 4);
     expect(await shell.cg('apply', 'configs')).toMatchObject({ code: 0, out: '~ web\n    /port 3 → 4\n' });
-    // What somebody deleted does not come back from an older clone.
+    // An outdated clone does not recreate a deleted config.
     await world.as(bob, 'delete', `/v1/projects/${project.id}/configs/old?expectedVersion=1`).expect(204);
     await shell.git('clone', '--quiet', `file://${shell.folder}`, 'clone');
     const stale = await shell.cg('apply', 'clone/configs', 'old');
@@ -267,19 +280,22 @@ describe('two people change one config', () => {
   });
 });
 
-it('rollback: past a promotion that changed no value, to the last that differs', async () => {
+it('rollback skips a promotion that changed no value', async () => {
   for (const name of ['staging', 'production']) await shell.cg('env', 'create', name);
   const there = ['-p', `${project.name}/production`];
   expect(await shell.cg('promote', 'production')).toMatchObject({ code: 0 });
   await shell.cg('set', 'web#/port', '2', ...there);
-  // Another schema, and the same values.
+  // Change only the schema.
   const other = unique('other');
   await world.aSchema({}, other);
   await shell.cg('set', 'web', '{"port":1,"host":"a"}', '--schema', other);
   expect(await shell.cg('promote', 'production', 'web')).toMatchObject({ code: 0, out: 'update web 3\n' });
-  const back = { code: 0, out: 'web is at version 4, as it was in 1.\n  /port 2 → 1\n' };
+  const back = { code: 0, out: 'Rolled back web to version 1. It is now at version 4.\n  /port 2 → 1\n' };
   expect(await shell.cg('rollback', 'web', ...there)).toMatchObject(back);
-  expect(await shell.cg('rollback', 'mail')).toMatchObject({ code: 2, err: like(/mail never had another value/) });
+  expect(await shell.cg('rollback', 'mail')).toMatchObject({
+    code: 2,
+    err: like(/Cannot roll back mail: it has never had a different value/),
+  });
 });
 
 async function schemaOf(key: string): Promise<string> {

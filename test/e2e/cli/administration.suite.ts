@@ -14,7 +14,7 @@ beforeAll(async () => void (world = await sharedWorld()));
 beforeEach(() => void (shell = CommandLine.in(world)));
 afterEach(() => shell.remove());
 
-/** Runs a command that has to succeed. */
+/** Runs a command that must succeed, and returns its output. */
 async function cg(...given: readonly string[]): Promise<string> {
   const { code, out, err } = await shell.cg(...given);
   if (code !== 0) throw new Error(`cg ${given.join(' ')}: ${err}`);
@@ -36,7 +36,7 @@ it('sets up a project for a team: schema, config, user, role and token', async (
   const broken = /^1 config would no longer be valid\.\n  web#\/port must be string, is integer\n$/;
   expect(breaking).toMatchObject({ code: 1, out: '', err: like(broken) });
   shell.write('schema.yaml', 'properties:\n  port:\n    type: integer\n    minimum: 1\n');
-  expect(await cg('schema', 'change', schema, '-f', 'schema.yaml')).toMatch(/is at version 2\.$/);
+  expect(await cg('schema', 'change', schema, '-f', 'schema.yaml')).toMatch(/^Updated schema .* to version 2\.$/);
   expect(JSON.parse(await cg('schema', 'get', schema))).toMatchObject({ properties: { port: { minimum: 1 } } });
   const schemas = JSON.parse(await cg('schema', 'list', '-o', 'json')) as readonly { name: string }[];
   expect(schemas.map(({ name }) => name)).toContain(schema);
@@ -44,7 +44,7 @@ it('sets up a project for a team: schema, config, user, role and token', async (
   const password = 'correct horse battery';
   expect(await shell.with({}, password, 'user', 'create', ada, '--password-stdin')).toMatchObject({ code: 0 });
   await cg('role', 'give', ada, 'viewer', '-p', shop);
-  expect(await shell.cg('role', 'give', ada, 'editor', '-p', shop)).toMatchObject({ err: like(/and was viewer/) });
+  expect(await shell.cg('role', 'give', ada, 'editor', '-p', shop)).toMatchObject({ err: like(/\(was viewer\)/) });
   expect(await cg('role', 'list', '-p', shop)).toMatch(new RegExp(`^${ada} +editor$`, 'm'));
   const session = await world.logIn(ada, password);
   const own = { CG_TOKEN: session.accessToken };
@@ -55,32 +55,35 @@ it('sets up a project for a team: schema, config, user, role and token', async (
   expect((await shell.with(own, '', 'token', 'list')).out).toMatch(/^from CI /m);
   expect(await shell.with(own, '', 'token', 'revoke', 'from CI')).toMatchObject({
     code: 2,
-    err: like(/would end the token from CI\.\n.*used.*cannot come back.*add --yes/s),
+    err: like(/would revoke API token from CI\.\n.*used.*cannot be undone.*Add --yes/s),
   });
   expect(await shell.with(token, '', 'list')).toMatchObject({ code: 0 });
   expect(await shell.with(own, '', 'token', 'revoke', 'from CI', '--yes')).toMatchObject({ code: 0 });
   expect(await shell.with(token, '', 'list')).toMatchObject({ code: 4 });
   await cg('role', 'take', ada, '-p', shop);
-  expect(await shell.with(own, '', 'list')).toMatchObject({ code: 2, err: like(/You have a role in no project/) });
+  expect(await shell.with(own, '', 'list')).toMatchObject({
+    code: 2,
+    err: like(/You are not a member of any project/),
+  });
   expect(await shell.with(own, '', 'token', 'create', 'nightly', '--everywhere')).toMatchObject({ code: 0 });
   expect(await shell.cg('user', 'delete', ada)).toMatchObject({
     code: 2,
-    err: like(/would delete the user.*and end the tokens .*: nightly\.\n.*add --yes/s),
+    err: like(/would delete user .* revoke their API tokens: nightly\.\n.*Add --yes/s),
   });
   expect(await shell.cg('user', 'delete', ada, '--yes')).toMatchObject({
-    ...{ code: 0, err: like(/this brings it back: cg user restore/) },
+    ...{ code: 0, err: like(/To restore it before .*, run: cg user restore/) },
   });
   expect(await cg('user', 'list', '--deleted')).toContain(ada);
   await cg('user', 'restore', ada);
   await world.logIn(ada, password);
   await cg('user', 'delete', ada, '--yes');
-  expect(await shell.cg('user', 'delete', ada, '--yes')).toMatchObject({ code: 2, err: like(/There is no user/) });
+  expect(await shell.cg('user', 'delete', ada, '--yes')).toMatchObject({ code: 2, err: like(/User .* was not found/) });
 
   const next = await cg('project', 'new-key', shop, '--grace', '1h');
   for (const key of [apiKey, next]) await world.http('get', '/v1/read/web').set('X-API-Key', key).expect(200);
 });
 
-it('lets the administrators of a project make schemas for it', async () => {
+it('lets a project administrator create schemas for the project', async () => {
   const [project, name] = [await world.aProject(), unique('menu')];
   const own = { CG_TOKEN: (await world.aMember(project, 'admin')).accessToken };
   expect(await shell.with(own, '', 'schema', 'create', name, 'true')).toMatchObject({ code: 0 });
@@ -90,14 +93,17 @@ it('lets the administrators of a project make schemas for it', async () => {
   expect(refused).toMatchObject({ code: 2, err: like(/needs the role admin in the project/) });
 });
 
-it('a deleted config comes back with rollback, as whoever deleted it', async () => {
+it('rollback restores a deleted config', async () => {
   const project = await world.aProject();
   await world.aConfig(project, await world.aSchema(), 'web', { port: 7 });
   const own = ['-p', project.name];
   const asked = await shell.cg('delete', 'web', ...own);
-  expect(asked).toMatchObject({ code: 2, err: like(new RegExp(`would delete web of ${project.name}, version 1`)) });
+  expect(asked).toMatchObject({
+    code: 2,
+    err: like(new RegExp(`would delete web \\(version 1\\) from ${project.name}`)),
+  });
   const { err } = await shell.cg('delete', 'web', '--yes', ...own);
-  expect(err).toBe(`Deleted web of ${project.name}. To bring it back: cg rollback web -p ${project.name}\n`);
+  expect(err).toBe(`Deleted web from ${project.name}. To restore it, run: cg rollback web -p ${project.name}\n`);
   for (const command of [
     ['get', 'web'],
     ['set', 'web', '{"port": 1}'],
@@ -105,13 +111,13 @@ it('a deleted config comes back with rollback, as whoever deleted it', async () 
   ])
     expect(await shell.cg(...command, ...own)).toMatchObject({
       code: 2,
-      err: like(/deleted it. To bring it back: cg rollback web -p /),
+      err: like(/It was deleted by .*\. To restore it, run: cg rollback web -p /),
     });
-  expect(await cg('restore', 'web', ...own)).toBe('web is there again, at version 3, as it was in 1.');
+  expect(await cg('restore', 'web', ...own)).toBe('Restored web from version 1. It is now at version 3.');
   expect(await cg('get', 'web#/port', ...own)).toBe('7');
 });
 
-it('role take: names the roles in environments that end too, and the way back to all of them', async () => {
+it('role take lists the environment roles that it removes, and how to undo all of them', async () => {
   const project = await world.aProject();
   const { email } = await world.aMember(project, 'viewer');
   const production = `${project.name}/production`;
@@ -119,13 +125,13 @@ it('role take: names the roles in environments that end too, and the way back to
   await cg('role', 'give', email, 'editor', '-p', production);
   const { err } = await shell.cg('role', 'take', email, '-p', project.name);
   expect(err).toContain(`${email} is no longer viewer of ${project.name}, editor of ${production}.`);
-  const [, undo = ''] = /To undo it: (.*)\n$/.exec(err) ?? [];
+  const [, undo = ''] = /To undo this, run: (.*)\n$/.exec(err) ?? [];
   expect(await shell.bash(undo, {})).toMatchObject({ code: 0 });
   expect(await cg('role', 'list', '-p', production)).toMatch(new RegExp(`^${email} +editor$`, 'm'));
   expect(await cg('role', 'list', '-p', project.name)).toMatch(new RegExp(`^${email} +viewer$`, 'm'));
 });
 
-it('project delete: says what goes and who uses it, and restore brings all of it back', async () => {
+it('project delete previews what it removes, and project restore restores all of it', async () => {
   const project = await world.aProject();
   await world.aConfig(project, await world.aSchema(), 'web', { port: 7 });
   await cg('env', 'create', 'production', '-p', project.name);
@@ -134,11 +140,14 @@ it('project delete: says what goes and who uses it, and restore brings all of it
   expect(asked).toMatchObject({
     code: 2,
     out: '',
-    err: like(/It has 1 config\.\n.*production: 1 config, no running process/),
+    err: like(/It has 1 config\.\n.*production: 1 config, no running instances/),
   });
   const deleted = await shell.cg('project', 'delete', project.name, '--yes');
-  expect(deleted).toMatchObject({ code: 0, err: like(/this brings it back: cg project restore/) });
-  expect(await shell.cg('list', '-p', project.name)).toMatchObject({ code: 2, err: like(/There is no project/) });
+  expect(deleted).toMatchObject({ code: 0, err: like(/To restore it before .*, run: cg project restore/) });
+  expect(await shell.cg('list', '-p', project.name)).toMatchObject({
+    code: 2,
+    err: like(/Project ".*" was not found/),
+  });
   expect(await cg('project', 'list', '--deleted')).toContain(project.name);
   await cg('project', 'restore', project.name);
   const production = `${project.name}/production`;
@@ -149,13 +158,13 @@ it('project delete: says what goes and who uses it, and restore brings all of it
   await cg('env', 'create', 'production', '-p', project.name);
   expect(await shell.cg('project', 'restore', production)).toMatchObject({
     code: 2,
-    err: like(/another: --name NEW$/m),
+    err: like(/another one, add --name NEW$/m),
   });
   await cg('project', 'restore', production, '--name', 'live');
   expect(await cg('get', 'web#/port', '-p', `${project.name}/live`)).toBe('7');
 });
 
-it('schema delete says who uses it, and restore brings it back', async () => {
+it('schema delete lists the configs that use the schema, and schema restore restores it', async () => {
   const [project, schema] = [await world.aProject(), await world.aSchema()];
   await cg('env', 'create', 'production', '-p', project.name);
   await cg('set', 'web', '{"port": 1}', '--schema', schema.name, '-p', `${project.name}/production`);
@@ -163,30 +172,34 @@ it('schema delete says who uses it, and restore brings it back', async () => {
   expect(used.err).toContain(`Configs use it: web in ${project.name}/production.`);
   await cg('delete', 'web', '--yes', '-p', `${project.name}/production`);
   const deleted = await shell.cg('schema', 'delete', schema.name, '--yes');
-  expect(deleted).toMatchObject({ code: 0, err: like(/this brings it back: cg schema restore/) });
+  expect(deleted).toMatchObject({ code: 0, err: like(/To restore it before .*, run: cg schema restore/) });
   expect(await cg('schema', 'list', '--deleted')).toContain(schema.name);
   await cg('schema', 'restore', schema.name, '--name', `${schema.name} again`);
   expect(await cg('schema', 'list')).toContain(`${schema.name} again`);
   expect(await shell.cg('schema', 'restore', schema.name)).toMatchObject({
-    err: like(/You can bring back no schema/),
+    err: like(/No deleted schema ".*" can be restored/),
   });
 });
 
-it('project rename gives another name, by which the project is found from now on', async () => {
+it('project rename changes the name by which the project is found', async () => {
   const { name: old } = await world.aProject();
   const name = unique('renamed');
-  expect(await shell.cg('project', 'rename', old, name)).toEqual({ code: 0, out: '', err: `${old} is ${name} now.\n` });
+  expect(await shell.cg('project', 'rename', old, name)).toEqual({
+    code: 0,
+    out: '',
+    err: `Renamed ${old} to ${name}.\n`,
+  });
   expect(await shell.cg('list', '-p', name)).toMatchObject({ code: 0 });
-  expect(await shell.cg('list', '-p', old)).toMatchObject({ code: 2, err: like(/There is no project/) });
+  expect(await shell.cg('list', '-p', old)).toMatchObject({ code: 2, err: like(/Project ".*" was not found/) });
   const taken = await world.aProject();
   expect(await shell.cg('project', 'rename', name, taken.name)).toMatchObject({ code: 2, out: '' });
 });
 
-it('user password: the old one and its logins end, the new one lets in', async () => {
+it('user password revokes the old password and its sessions', async () => {
   const { email, password, refreshToken } = await world.aUser();
   const next = 'another horse battery';
   const changed = await shell.with({}, `${next}\n`, 'user', 'password', email, '--password-stdin');
-  expect(changed).toMatchObject({ code: 0, out: '', err: like(/ has a new password, and has to log in again\./) });
+  expect(changed).toMatchObject({ code: 0, out: '', err: like(/^Reset the password of .*, who must log in again\./) });
   await world.http('post', '/v1/auth/refresh').send({ refreshToken }).expect(401);
   await world.http('post', '/v1/auth/login').send({ email, password }).expect(401);
   await world.logIn(email, next);
@@ -194,10 +207,10 @@ it('user password: the old one and its logins end, the new one lets in', async (
   expect(short).toMatchObject({ code: 2, out: '', err: like(/password/) });
   await world.logIn(email, next);
   const nobody = await shell.with({}, next, 'user', 'password', 'nobody@example.com', '--password-stdin');
-  expect(nobody).toMatchObject({ code: 2, err: like(/There is no user nobody@example\.com/) });
+  expect(nobody).toMatchObject({ code: 2, err: like(/User nobody@example\.com was not found/) });
 });
 
-it('webhook: an address is told of the events that it wants, signed with the newest secret', async () => {
+it('webhook delivers the selected events, signed with the latest secret', async () => {
   const project = await world.aProject();
   const own = ['-p', project.name];
   const receiver = await WebhookReceiver.start();
@@ -222,7 +235,7 @@ it('webhook: an address is told of the events that it wants, signed with the new
   }
 });
 
-it('webhook masks the URL of a chat, except in JSON, and still finds the webhook by it', async () => {
+it('webhook masks a chat URL except in JSON, and still finds the webhook by its URL', async () => {
   const own = ['-p', (await world.aProject()).name];
   const url = `${world.url}/services/T000/B000/credential-of-the-chat`;
   const results = [await shell.cg('webhook', 'create', url, '--format', 'slack', ...own)];
@@ -235,18 +248,18 @@ it('webhook masks the URL of a chat, except in JSON, and still finds the webhook
   }
 });
 
-it('webhook delete tells how it comes back, and restore does so', async () => {
+it('webhook delete shows how to restore the webhook, and webhook restore does so', async () => {
   const own = ['-p', (await world.aProject()).name];
   const url = `${world.url}/hook`;
   await cg('webhook', 'create', url, ...own);
   const deleted = await shell.cg('webhook', 'delete', url, '--yes', ...own);
-  expect(deleted).toMatchObject({ code: 0, err: like(/this brings it back: cg webhook restore/) });
+  expect(deleted).toMatchObject({ code: 0, err: like(/To restore it before .*, run: cg webhook restore/) });
   expect(await cg('webhook', 'list', '--deleted', ...own)).toContain(url);
   await cg('webhook', 'restore', url, ...own);
   expect(await cg('webhook', 'list', ...own)).toMatch(/hook .* on /);
 });
 
-it('delete, apply --prune, promote and new-key say how many running processes it concerns', async () => {
+it('delete, apply --prune, promote and new-key report how many instances are affected', async () => {
   const project = await world.aProject();
   const schema = await world.aSchema();
   for (const key of ['web', 'mail']) await world.aConfig(project, schema, key, { port: 7 });
@@ -257,14 +270,17 @@ it('delete, apply --prune, promote and new-key say how many running processes it
   );
   try {
     const promoted = await shell.cg('promote', 'production', ...own);
-    expect(promoted).toMatchObject({ code: 0, err: like(/^production is in use by 1 running process\. To undo this/) });
+    expect(promoted).toMatchObject({
+      code: 0,
+      err: like(/^production is in use by 1 running instance\. To undo the promotion/),
+    });
     expect(await shell.cg('delete', 'web', ...own)).toMatchObject({
       code: 2,
-      err: like(/In use by \d running process/),
+      err: like(/In use by \d running instance/),
     });
     expect(await shell.cg('project', 'new-key', project.name)).toMatchObject({
       ...{ code: 2, out: '' },
-      err: like(/would end the API key of .* at once\.\n +In use by 1 running process\.\n.*--grace 24h/),
+      err: like(/would revoke the API key of .* immediately\.\n +In use by 1 running instance\.\n.*--grace 24h/),
     });
     await cg('pull', 'configs', ...own);
     rmSync(join(shell.folder, 'configs/mail.json'));
@@ -272,7 +288,7 @@ it('delete, apply --prune, promote and new-key say how many running processes it
     expect(pruned).toMatchObject({
       code: 0,
       out: like(/^- mail/),
-      err: like(/^mail goes from .*: in use by \d running/),
+      err: like(/^mail will be deleted from .*, but is in use by \d running/),
     });
   } finally {
     await Promise.all(services.map((service) => service.close()));

@@ -23,7 +23,7 @@ async function appliedIndex(): Promise<number> {
 const applied = ({ modIndex }: { readonly modIndex: number }): Promise<true> =>
   eventually('the change is applied', async () => (await appliedIndex()) >= modIndex);
 
-describeUnless(withoutProc ?? withoutTools('bash', 'prlimit'), 'what a config change does to a service', () => {
+describeUnless(withoutProc ?? withoutTools('bash', 'prlimit'), 'the effect of config changes on a service', () => {
   beforeEach(async () => {
     const world = await sharedWorld();
     at = await Watching.in(world);
@@ -52,7 +52,7 @@ describeUnless(withoutProc ?? withoutTools('bash', 'prlimit'), 'what a config ch
     const notice = like(/--safe-env.*app#\/BASH_ENV/);
 
     it.each([['run'], ['agent', '--restart']])(
-      '%s: is passed with a warning, but not with --safe-env',
+      'is passed by %s with a warning, and omitted with --safe-env',
       async (...cg) => {
         const command = ['--', 'bash', '--norc', '-c', 'echo $VALUE'];
         expect(await shell.cg(...cg, ...command)).toEqual({ code: 0, out: 'hook\n1\n', err: warning });
@@ -63,14 +63,14 @@ describeUnless(withoutProc ?? withoutTools('bash', 'prlimit'), 'what a config ch
     it.each([
       [['agent', '--once', '--write', 'app=app.env'], 'app.env'],
       [['agent', '--once', '--write-dir', 'etc', '--write', 'app=app.env'], 'etc/app.env'],
-    ])('%j: is written to a .env file with a warning, but not with --safe-env', async (cg, file) => {
+    ])('is written to a .env file by %j with a warning, and omitted with --safe-env', async (cg, file) => {
       expect(await shell.cg(...cg)).toMatchObject({ code: 0, err: warning });
       expect(shell.read(file)).toBe('VALUE=1\nBASH_ENV=./hook.sh\n');
       expect(await shell.cg(...cg, '--safe-env')).toMatchObject({ code: 0, err: notice });
       expect(shell.read(file)).toBe('VALUE=1\n');
     });
 
-    it('is left out of the .env file of cg run --mount with --safe-env', async () => {
+    it('is omitted from the .env file of cg run --mount with --safe-env', async () => {
       const run = await shell.cg('run', 'app', '--safe-env', '--mount', 'app.env', '--', 'cat', 'app.env');
       expect(run).toEqual({ code: 0, out: 'VALUE=1\n', err: notice });
     });
@@ -81,13 +81,13 @@ describeUnless(withoutProc ?? withoutTools('bash', 'prlimit'), 'what a config ch
 
     it.each([
       ['a NUL character', { PASSWORD: 'hunter2\0' }, 'app#/PASSWORD'],
-      ['too many bytes in total', many, 'All variables together'],
-    ])('%s: the service keeps running, and the next change is applied', async (_, fields, reason) => {
+      ['too many bytes in total', many, 'The environment variables are too large'],
+    ])('keep the service running, and the next valid change is applied (%s)', async (_, fields, reason) => {
       // Linux allows a quarter of the stack size for arguments and variables.
       const cg = Supervisor.start(shell, ['agent', '--restart', ...service], ['prlimit', '--stack=2097152']);
       await cg.prints('started 1');
       const { modIndex } = await at.update('app', { VALUE: 2, ...fields });
-      await cg.prints('Trying again');
+      await cg.prints('Retrying in');
       expect(cg.err).toContain(reason);
       expect(cg.err).toContain('/bin/sh keeps running with its current values');
       expect(await appliedIndex()).toBeLessThan(modIndex);
@@ -99,7 +99,7 @@ describeUnless(withoutProc ?? withoutTools('bash', 'prlimit'), 'what a config ch
       expect(cg.err).not.toContain('hunter2');
     });
 
-    it('a NUL character at the start: the field is named, and its value is not shown', async () => {
+    it('name the field but not its value if it contains a NUL character at startup', async () => {
       await at.update('app', { VALUE: 1, PASSWORD: 'hunter2\0' });
       const command = ['--', 'sh', '-c', 'echo $VALUE'];
       const [agent, run] = [await shell.cg('agent', '--restart', ...command), await shell.cg('run', ...command)];
@@ -116,7 +116,7 @@ describeUnless(withoutProc ?? withoutTools('bash', 'prlimit'), 'what a config ch
     await applied(await at.update('app', { VALUE: 1, limits: { burst: 5 } }));
     expect(cg.err.match(/Started \S+ \(/g)).toHaveLength(1);
     await applied(await at.update('page', { title: { en: 'b' } }));
-    await eventually('a changed file restarts it', () => cg.out === 'started 1\nstarted 1\n');
+    await eventually('a changed file restarts the service', () => cg.out === 'started 1\nstarted 1\n');
   });
 
   it('with --listen, a change of a nested field restarts the service, which may have read it from the port', async () => {
@@ -144,7 +144,7 @@ describeUnless(withoutProc ?? withoutTools('bash', 'prlimit'), 'what a config ch
     expect(readdirSync(pathOf('etc')).sort()).toEqual(['..data', readlinkSync(pathOf('etc/..data')), 'app.json']);
   });
 
-  it('--once runs --reload after a change, and again in the next run if it has failed', async () => {
+  it('--once runs --reload after a change, and retries it in the next run if it failed', async () => {
     const args = ['agent', '--once', '--write', 'app=app.env', '--reload', 'test -e ok && cat app.env >> reloaded'];
     expect(await shell.cg(...args)).toMatchObject({ code: 2, err: like(/failed with exit code 1/) });
     shell.write('ok', '');
@@ -155,7 +155,7 @@ describeUnless(withoutProc ?? withoutTools('bash', 'prlimit'), 'what a config ch
   it('--once sends --signal, and succeeds before the service has started', async () => {
     const name = `cg-once-${process.pid.toString(36)}`;
     const args = ['agent', '--once', '--write', 'app=app.json', '--signal', `HUP:${name}`];
-    expect(await shell.cg(...args)).toMatchObject({ code: 0, err: like(/no process called/) });
+    expect(await shell.cg(...args)).toMatchObject({ code: 0, err: like(/no process is named/) });
     shell.write(name, 'trap "echo reloaded" HUP; echo ready; while :; do sleep 0.05; done');
     const running = start('run', '--', 'sh', name);
     await running.prints('ready');

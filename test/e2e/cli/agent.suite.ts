@@ -59,11 +59,11 @@ function anAgentWith(variables: Readonly<Record<string, string>>, ...given: read
 const has = (path: string, text: string): Promise<true> =>
   eventually(`${path} has ${text}`, (seen) => {
     const { child, log } = agents.at(-1) as Agent;
-    if (child.exitCode !== null) throw new Error(`The agent has ended: ${log()}`);
+    if (child.exitCode !== null) throw new Error(`The agent has exited: ${log()}`);
     return existsSync(join(shell.folder, path)) && seen(shell.read(path)) === text;
   });
 
-/** The newest that an agent has told. One that was killed is listed for another minute. */
+/** The highest index that any agent has reported. A killed agent stays listed for another minute. */
 const appliedIndex = async (): Promise<number | undefined> => {
   const { body } = await world.asAdmin('get', at.path('instances')).expect(200);
   const listed = (body as InstancesDto).items.filter(({ app }) => app === 'shop');
@@ -71,7 +71,7 @@ const appliedIndex = async (): Promise<number | undefined> => {
 };
 
 describe('cg agent', () => {
-  it('keeps files as the configs are, reloads, and ends with the service manager', async () => {
+  it('keeps files in sync with the configs, reloads, and exits cleanly on SIGTERM', async () => {
     await at.create('app', { port: 80 });
     await at.create('mail', { HOST: 'a' });
     shell.write('reload.sh', 'test -e allowed || { echo "not yet"; exit 3; }; cat app.json >> reloaded');
@@ -82,20 +82,23 @@ describe('cg agent', () => {
     const { modIndex } = await at.update('app', { port: 81 });
     await has('app.json', '{\n  "port": 81\n}\n');
     await eventually('the reload has failed', () =>
-      agent.log().includes('sh reload.sh: failed with exit code 3. It said: not yet'),
+      agent.log().includes('sh reload.sh: failed with exit code 3. Output: not yet'),
     );
     expect(await appliedIndex()).toBeLessThan(modIndex);
     shell.write('allowed', '');
-    await eventually('it is told as applied', async (seen) => (seen(await appliedIndex()) ?? 0) >= modIndex);
+    await eventually(
+      'the change is reported as applied',
+      async (seen) => (seen(await appliedIndex()) ?? 0) >= modIndex,
+    );
     expect(shell.read('reloaded')).toBe('{\n  "port": 81\n}\n');
     expect(readdirSync(shell.folder).sort()).toEqual(['allowed', 'app.json', 'etc', 'key', 'reload.sh', 'reloaded']);
     agent.child.kill('SIGTERM');
-    expect(await agent.ended).toMatchObject({ code: 0, out: '', err: like(/Ends because of SIGTERM\.\n$/) });
+    expect(await agent.ended).toMatchObject({ code: 0, out: '', err: like(/Received SIGTERM, shutting down\.\n$/) });
     expect(await appliedIndex()).toBeUndefined();
     expect(agent.log()).not.toContain('"port"');
   });
 
-  it('does not forget a reload when it is killed before, and repeats none that has worked', async () => {
+  it('runs a pending reload after being killed, and does not repeat a successful one', async () => {
     await at.create('app', 1);
     const given = ['--write', 'app=app.json', '--reload', 'test -e allowed && cat app.json >> reloaded'];
     const killed = anAgent(...given);
@@ -105,23 +108,26 @@ describe('cg agent', () => {
     shell.write('allowed', '');
     const next = anAgent(...given);
     await has('reloaded', '1\n');
-    await eventually('it is over', () => !readdirSync(shell.folder).includes('.app.json.not-reloaded'));
+    await eventually(
+      'the reload marker is removed',
+      () => !readdirSync(shell.folder).includes('.app.json.not-reloaded'),
+    );
     next.child.kill('SIGTERM');
     await next.ended;
     const last = anAgent(...given);
     const { modIndex } = await at.update('app', 2);
-    await eventually('it is told as applied', async () => ((await appliedIndex()) ?? 0) >= modIndex);
+    await eventually('the change is reported as applied', async () => ((await appliedIndex()) ?? 0) >= modIndex);
     expect(shell.read('reloaded')).toBe('1\n2\n');
     expect(last.log()).not.toContain('warning');
   });
 
-  it('--once: writes the files and ends, or says why not', async () => {
+  it('--once writes the files and exits, or reports why it cannot', async () => {
     await at.create('app', { port: 80, limits: { burst: 5 } });
     expect(await shell.cg('agent', '--once', '--write-dir', 'etc')).toMatchObject({ code: 0, out: '' });
     expect(shell.read('etc/app.json')).toContain('"burst": 5');
     expect(await shell.cg('agent', '--once', '--write', 'app=app.env', '--write', 'other=other.json')).toMatchObject({
       code: 2,
-      err: like(/no config other yet[^]*app cannot be written to .*app\.env: \/limits is nested/),
+      err: like(/Config other does not exist yet[^]*Cannot write app to .*app\.env: \/limits is nested/),
     });
     expect(existsSync(join(shell.folder, 'app.env'))).toBe(false);
     const broken = createServer((socket) => socket.destroy()).listen(0, '127.0.0.1');
@@ -130,18 +136,21 @@ describe('cg agent', () => {
     const away = ['agent', '--once', '--url', `http://127.0.0.1:${port}`, '--wait', '1s'];
     expect(await shell.cg(...away, '--write', 'app=new.json')).toMatchObject({
       code: 2,
-      err: like(/No node returned the configs within 1 s, and there are no files from before/),
+      err: like(/No node returned the configs within 1 s, and there are no existing files/),
     });
     const elsewhere = await shell.cg('agent', '--once', '--api-key-file', 'no-key', '--write', 'app=new.json');
-    expect(elsewhere).toMatchObject({ code: 2, err: like(/no-key, cannot be read: no such file or directory\.\n$/) });
+    expect(elsewhere).toMatchObject({
+      code: 2,
+      err: like(/Cannot read the API key file .*no-key: no such file or directory\.\n$/),
+    });
     expect(await shell.cg(...away, '--write-dir', 'etc')).toMatchObject({
       code: 0,
-      err: like(/the files stay as they are/),
+      err: like(/Keeping the existing files/),
     });
     broken.close();
   });
 
-  it('answers programs on this machine, says whether it has values, and takes its socket with it', async () => {
+  it('serves configs on a Unix socket, reports its health, and removes the socket on exit', async () => {
     await at.create('app', { port: 80 });
     const listen = ['--listen', 'unix:agent.sock'];
     const agent = anAgent(...listen);
@@ -158,11 +167,11 @@ describe('cg agent', () => {
     expect(existsSync(join(shell.folder, 'agent.sock'))).toBe(false);
     expect(await shell.cg('agent', '--check', ...listen)).toMatchObject({
       code: 2,
-      err: like(/^No agent answers at /),
+      err: like(/^Cannot reach an agent at /),
     });
   });
 
-  it('starts a service with its values, starts it anew after a change, and ends as it does', async () => {
+  it('starts a service with its values, restarts it after a change, and exits with its exit code', async () => {
     await at.create('app', { PORT: 80 });
     const program = 'trap "echo ended $PORT; exit 7" TERM; echo started $PORT; while :; do sleep 0.05; done';
     const agent = anAgent('--restart', '--', 'sh', '-c', program);
@@ -170,20 +179,20 @@ describe('cg agent', () => {
     agent.child.stdout?.on('data', (text: Buffer) => (out += text.toString()));
     await eventually('it has started', () => out === 'started 80\n');
     await at.update('app', { PORT: 81 });
-    await eventually('it has started anew', () => out === 'started 80\nended 80\nstarted 81\n');
+    await eventually('the service has restarted', () => out === 'started 80\nended 80\nstarted 81\n');
     agent.child.kill('SIGTERM');
     expect(await agent.ended).toMatchObject({ code: 7, out: 'started 80\nended 80\nstarted 81\nended 81\n' });
     expect(await shell.cg('agent', '--restart', 'sh', '-c', program)).toMatchObject({
       code: 2,
-      err: like(/^What is "sh"\? A command to start stands behind --/),
+      err: like(/^Unexpected argument "sh"\. Put the command to run after --/),
     });
     expect(await shell.cg('agent', '--', 'no-such-program')).toMatchObject({
       code: 127,
-      err: like(/no program "no-such/),
+      err: like(/Command not found: no-such-program/),
     });
   });
 
-  it('follows several projects, with a key that is replaced, and says what is wrong with its file', async () => {
+  it('watches several projects, survives a key rotation, and reports errors in its config file', async () => {
     const shared = await Watching.in(world);
     await at.create('app', 1);
     await shared.create('app', 'shared');
@@ -195,8 +204,8 @@ describe('cg agent', () => {
     const agent = anAgentWith(inFile, '--config', 'agent.yaml');
     await has('etc/mail.json', '1\n');
     expect(shell.read('etc/app.json')).toBe('1\n');
-    const message = 'Several projects have app: that of the project named first counts.';
-    const line = await eventually('it says whose config counts', () =>
+    const message = 'app exists in several projects. Using the one from the first project.';
+    const line = await eventually('the duplicate key is reported', () =>
       agent
         .log()
         .match(/^.*\n/gm)
@@ -209,18 +218,18 @@ describe('cg agent', () => {
     shell.write('agent.yaml', `${text}wirte: {}\n`);
     expect(await shell.with(inFile, '', 'agent', '--config', 'agent.yaml')).toMatchObject({
       code: 2,
-      err: like(/^agent\.yaml:6: wirte is no option\. There are url, /),
+      err: like(/^agent\.yaml:6: unknown option wirte\. Valid options: url, /),
     });
   });
 
-  it('goes on when it may write again', async () => {
+  it('recovers once it can write again', async () => {
     await at.create('app', 1);
     shell.write('locked', '');
     const agent = anAgent('--write', 'app=locked/app.json');
-    await eventually('it says so', () => agent.log().includes('not a directory. Trying again in'));
+    await eventually('the error is logged', () => agent.log().includes('not a directory. Retrying in'));
     rmSync(join(shell.folder, 'locked'));
     await has('locked/app.json', '1\n');
-    // Somebody removes it by hand.
+    // A file that is deleted manually is written again.
     rmSync(join(shell.folder, 'locked', 'app.json'));
     await has('locked/app.json', '1\n');
   });

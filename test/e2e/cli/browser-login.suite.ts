@@ -22,7 +22,7 @@ beforeAll(async () => void (world = await sharedWorld()));
 beforeEach(async () => void (ada = await world.aUser()));
 afterEach(() => shells.splice(0).forEach((shell) => shell.remove()));
 
-/** Somebody at a computer whose browser is this program. */
+/** Simulates a desktop on which this script is the browser. */
 function aDesktop(browser = 'printf %s "$1" > opened.new; mv opened.new opened') {
   const shell = new CommandLine();
   shells.push(shell);
@@ -33,7 +33,7 @@ function aDesktop(browser = 'printf %s "$1" > opened.new; mv opened.new opened')
   return { shell, variables: { DISPLAY: ':7', PATH } };
 }
 
-/** The address that `cg` has opened, as soon as it has. */
+/** Waits for `cg` to open a URL, and returns it. */
 async function openedBy(shell: CommandLine): Promise<URL> {
   const address = await eventually('cg opens the browser', () => {
     try {
@@ -45,7 +45,7 @@ async function openedBy(shell: CommandLine): Promise<URL> {
   return new URL(address);
 }
 
-/** What the page of the console does when somebody allows the login. Gives where it sends the browser. */
+/** Approves the login as the console does. Returns the URL that the browser is redirected to. */
 async function allow(session: Session, { searchParams }: URL): Promise<string> {
   const [code, machine] = [searchParams.get('code'), searchParams.get('machine')];
   const { body } = await world
@@ -55,7 +55,7 @@ async function allow(session: Session, { searchParams }: URL): Promise<string> {
   return `http://127.0.0.1:${searchParams.get('port')}/?answer=${body.answer}`;
 }
 
-/** What the page does with a code that somebody types. */
+/** Submits a typed code as the console does. */
 const enter = (session: Session, seen: string) =>
   world
     .as(session, 'post', '/v1/auth/grants')
@@ -69,11 +69,11 @@ async function visit(address: string): Promise<{ readonly status: number; readon
 
 const loggedIn = (session = ada) => ({
   code: 0,
-  out: like(new RegExp(`\nLogged in at \\S+ as ${session.email}[.]\n$`)),
+  out: like(new RegExp(`\nLogged in to \\S+ as ${session.email}[.]\n$`)),
 });
 
 describeUnless(withoutTools('script'), 'cg login with a browser', () => {
-  it('is allowed by whoever is logged in there', async () => {
+  it('logs in as the user who approves it in the console', async () => {
     const { shell, variables } = aDesktop();
     const ended = shell.onTerminal(['login', world.url], [], variables);
     const address = await openedBy(shell);
@@ -81,17 +81,17 @@ describeUnless(withoutTools('script'), 'cg login with a browser', () => {
     expect(address.searchParams.get('machine')).toBe(hostname());
     const here = `http://127.0.0.1:${address.searchParams.get('port')}`;
     expect(await visit(`${here}/favicon.ico`)).toMatchObject({ status: 404 });
-    // Browsers keep connections that they have not used. They must not keep the command.
+    // Browsers keep unused connections open. They must not keep the command from exiting.
     const unused: Socket = connect(Number(address.searchParams.get('port')), '127.0.0.1').on('error', () => undefined);
     await once(unused, 'connect');
     const back = await visit(await allow(ada, address));
-    expect(back).toEqual({ status: 200, page: like(/You are logged in. Close this tab./) });
+    expect(back).toEqual({ status: 200, page: like(/You are logged in. You can close this tab./) });
     expect(await ended).toMatchObject(loggedIn());
     unused.destroy();
-    expect(await shell.cg('whoami')).toEqual({ code: 0, out: `${ada.email} at ${world.url}\n`, err: '' });
+    expect(await shell.cg('whoami')).toEqual({ code: 0, out: `${ada.email} on ${world.url}\n`, err: '' });
   });
 
-  it('goes on when the tab was closed before it showed the result', async () => {
+  it('succeeds even if the tab is closed before it shows the result', async () => {
     const { shell, variables } = aDesktop();
     const ended = shell.onTerminal(['login', world.url], [], variables);
     const { host, port, pathname, search } = new URL(await allow(ada, await openedBy(shell)));
@@ -101,7 +101,7 @@ describeUnless(withoutTools('script'), 'cg login with a browser', () => {
     expect(await ended).toMatchObject(loggedIn());
   });
 
-  it('takes no answer to another attempt, and each attempt has its own port', async () => {
+  it("uses a separate port per attempt, and rejects another attempt's callback", async () => {
     const grace = await world.aUser();
     const [one, other] = [aDesktop(), aDesktop()];
     const ends = [one, other].map(({ shell, variables }) => shell.onTerminal(['login', world.url], [], variables));
@@ -109,17 +109,17 @@ describeUnless(withoutTools('script'), 'cg login with a browser', () => {
     expect(toOne.searchParams.get('port')).not.toBe(toOther.searchParams.get('port'));
     const [answer, otherAnswer] = [await allow(ada, toOne), await allow(grace, toOther)];
     const strange = answer.replace(/\?.*/, new URL(otherAnswer).search);
-    expect(await visit(strange)).toEqual({ status: 403, page: like(/another login, or it came too late/) });
+    expect(await visit(strange)).toEqual({ status: 403, page: like(/has expired or belongs to another terminal/) });
     expect([await visit(answer), await visit(otherAnswer)]).toMatchObject([{ status: 200 }, { status: 200 }]);
     expect(await Promise.all(ends)).toMatchObject([loggedIn(ada), loggedIn(grace)]);
   });
 
-  it('ends when it is refused there', async () => {
+  it('fails if the login is denied in the browser', async () => {
     const { shell, variables } = aDesktop();
     const ended = shell.onTerminal(['login', world.url], [], variables);
     const port = (await openedBy(shell)).searchParams.get('port');
-    expect(await visit(`http://127.0.0.1:${port}/?refused=1`)).toMatchObject({ page: like(/Nobody was logged in/) });
-    expect(await ended).toMatchObject({ code: 2, out: like(/\nThe login was refused in the browser.\n$/) });
+    expect(await visit(`http://127.0.0.1:${port}/?refused=1`)).toMatchObject({ page: like(/Login was denied/) });
+    expect(await ended).toMatchObject({ code: 2, out: like(/\nLogin was denied in the browser.\n$/) });
     expect(await shell.cg('whoami')).toMatchObject({ code: 4 });
   });
 
@@ -136,14 +136,14 @@ describeUnless(withoutTools('script'), 'cg login with a browser', () => {
          return this;
        };`,
     );
-    const entered = [['To type your password', (seen: string) => void enter(ada, seen).then()]] as const;
+    const entered = [['To log in with a password', (seen: string) => void enter(ada, seen).then()]] as const;
     const end = await shell.onTerminal(['login', world.url], entered, { ...variables, ...more });
     expect(end).toMatchObject(loggedIn());
     expect(end.out).toContain(`Open ${world.url}/console/cg?machine=${encodeURIComponent(hostname())}\n`);
     expect(() => shell.read('opened')).toThrow('ENOENT');
   });
 
-  it('ends after five minutes, and a code that is entered later logs nobody in', async () => {
+  it('times out after five minutes, and ignores a code that is entered later', async () => {
     const { shell, variables } = aDesktop();
     shell.write(
       'soon.cjs',
@@ -153,12 +153,12 @@ describeUnless(withoutTools('script'), 'cg login with a browser', () => {
     );
     const more = { ...variables, NODE_OPTIONS: '--require=./soon.cjs' };
     const end = await shell.onTerminal(['login', world.url, '--no-browser'], [], more);
-    expect(end).toMatchObject({ code: 2, out: like(/\nNobody has allowed this login within five minutes/) });
+    expect(end).toMatchObject({ code: 2, out: like(/\nThe login was not approved within five minutes/) });
     await enter(ada, end.out);
     expect(await shell.cg('whoami')).toMatchObject({ code: 4 });
   });
 
-  it('ends by Ctrl-C', async () => {
+  it('exits on Ctrl-C', async () => {
     const { shell, variables } = aDesktop();
     const interrupted = [['/console/cg?', '\x03']] as const;
     for (const more of [[], ['--no-browser']])
@@ -168,22 +168,22 @@ describeUnless(withoutTools('script'), 'cg login with a browser', () => {
     expect(await shell.cg('whoami')).toMatchObject({ code: 4 });
   });
 
-  it('waits for nobody without a terminal', async () => {
+  it('fails immediately without a terminal', async () => {
     const { shell, variables } = aDesktop();
-    const err = 'There is no terminal to ask on: give the e-mail with --email.\n';
+    const err = 'Cannot prompt without a terminal. Pass the email with --email.\n';
     for (const more of [[], ['--no-browser']])
       expect(await shell.with(variables, '', 'login', world.url, ...more)).toEqual({ code: 2, out: '', err });
     expect(() => shell.read('opened')).toThrow('ENOENT');
   });
 
-  describe('asks for the password', () => {
+  describe('falls back to a password prompt', () => {
     const typed = () =>
       [
-        ['E-mail:', `${ada.email}\r`],
+        ['Email:', `${ada.email}\r`],
         ['Password:', `${ada.password}\r`],
       ] as const;
 
-    it('where the cluster is older', async () => {
+    it('if the cluster does not support browser login', async () => {
       const { shell, variables } = aDesktop();
       const older = await anOlderNode();
       try {
@@ -196,7 +196,7 @@ describeUnless(withoutTools('script'), 'cg login with a browser', () => {
       }
     });
 
-    it('where the console takes no login: over HTTP from another machine', async () => {
+    it('over plain HTTP to another machine, where the console does not allow sign-in', async () => {
       const { shell, variables } = aDesktop();
       const proxy = await ScriptedProxy.start();
       const url = `http://cg.test:${new URL(world.url).port}`;
@@ -208,7 +208,7 @@ describeUnless(withoutTools('script'), 'cg login with a browser', () => {
   });
 });
 
-/** The node, without the route for such logins. */
+/** Starts a proxy that hides the browser login route, like an older node. */
 async function anOlderNode(): Promise<Server> {
   const relay = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
     const { method = '', url = '', headers } = request;

@@ -21,7 +21,7 @@ afterEach(() => shell.remove());
 const make = (key: string, content: unknown): Promise<unknown> =>
   shell.cg('set', key, JSON.stringify(content), '--schema', schema);
 
-it('activity and undo: who changed what, and one of the changes taken back', async () => {
+it('activity lists who changed what, and undo reverts one change', async () => {
   await make('app', { port: 1, host: 'a' });
   await shell.cg('set', 'app#/port', '2', '--note', 'Was taken.');
   await shell.cg('set', 'app#/host', '"b"');
@@ -31,7 +31,7 @@ it('activity and undo: who changed what, and one of the changes taken back', asy
       `^\\d+ {2}\\S+Z {2}\\S+@\\S+ {2}${project.name}\\n    app/host "a" → "b"\\n\\d+ .*\\n    Was taken.\\n    app/port 1 → 2\\n`,
     ),
   );
-  expect(err).toBe('To undo one of them: cg undo NUMBER\n');
+  expect(err).toBe('To undo a change, run: cg undo NUMBER\n');
   const [, number = ''] = /^(\d+) .*\n {4}Was taken/m.exec(out) ?? [];
   expect(await shell.cg('undo', number)).toEqual({
     code: 0,
@@ -39,10 +39,10 @@ it('activity and undo: who changed what, and one of the changes taken back', asy
     err: 'Changed 1 config.\n',
   });
   expect((await shell.cg('get', 'app', '--raw')).out).toBe('{"port":1,"host":"b"}\n');
-  expect(await shell.cg('undo', number)).toEqual({ code: 0, out: '', err: like(/^Nothing is left of this change/) });
+  expect(await shell.cg('undo', number)).toEqual({ code: 0, out: '', err: like(/^Nothing to undo/) });
   expect(await shell.cg('undo', '9999999')).toMatchObject({
     code: 2,
-    err: like(/^No change of configs has this number/),
+    err: like(/^No config change has this index/),
   });
   const own = JSON.parse((await shell.cg('activity', '--mine', '-n', '2', '-o', 'json')).out);
   expect(own).toMatchObject([{ title: 'Undo: app' }, { items: [{ key: 'app' }] }]);
@@ -54,25 +54,29 @@ it('activity and undo: who changed what, and one of the changes taken back', asy
   });
 });
 
-it('replace: shows the differences, and changes them with --yes', async () => {
+it('replace previews the changes, and applies them with --yes', async () => {
   await make('app', { port: 1, host: 'old.example.com' });
   await make('web', { port: 1, host: 'db.old.example.com' });
   const shown =
     '~ app\n    /host "old.example.com" → "new.example.com"\n~ web\n    /host "db.old.example.com" → "db.new.example.com"\n';
   const asked = ['replace', 'old.example', 'new.example'];
   const first = await shell.cg(...asked);
-  expect(first).toMatchObject({ code: 0, out: shown, err: like(/^Nothing was changed yet\..* --yes\.\n$/) });
+  expect(first).toMatchObject({
+    code: 0,
+    out: shown,
+    err: like(/^Nothing was changed\. Add --yes to change 2 configs\.\n$/),
+  });
   expect(await shell.cg(...asked, '--yes')).toEqual({ code: 0, out: shown, err: 'Changed 2 configs.\n' });
   expect((await shell.cg('get', 'web#/host')).out).toBe('"db.new.example.com"\n');
   const refused = await shell.cg('replace', '1', '0', '--yes');
-  expect(refused).toMatchObject({ code: 1, out: like(/\/port must be/), err: like(/^2 configs cannot be changed so/) });
+  expect(refused).toMatchObject({ code: 1, out: like(/\/port must be/), err: like(/^2 configs could not be changed/) });
 });
 
-it('rollback --as-of: a config, or the whole project', async () => {
+it('rollback --as-of rolls back one config or the whole project', async () => {
   await make('app', { port: 1 });
   await make('web', { port: 1 });
   const then = new Date().toISOString();
-  await eventually('the clock has moved on', () => new Date().toISOString() > then);
+  await eventually('the clock has advanced', () => new Date().toISOString() > then);
   for (const key of ['app', 'web']) await shell.cg('set', `${key}#/port`, '2');
   await make('new', { port: 3 });
   const one = await shell.cg('rollback', 'app', '--as-of', then);
@@ -81,7 +85,7 @@ it('rollback --as-of: a config, or the whole project', async () => {
   expect(asked).toMatchObject({
     code: 2,
     out: like(/^- new\n.*\n~ web\n.*2 → 1\n$/),
-    err: like(/Nothing was changed yet/),
+    err: like(/Nothing was changed\. Add --yes/),
   });
   expect(await shell.cg('rollback', '--as-of', then, '--yes')).toMatchObject({ code: 0, err: 'Changed 2 configs.\n' });
   expect(await shell.cg('compare', '--as-of', then)).toMatchObject({ code: 0 });
@@ -89,13 +93,13 @@ it('rollback --as-of: a config, or the whole project', async () => {
   expect(await shell.cg('rollback')).toMatchObject({ code: 2, err: like(/--as-of TIME/) });
 });
 
-it('set gives a value the type of what is typed, and warns about a capitalised boolean', async () => {
+it('set infers the type of a value, and warns about a capitalized boolean', async () => {
   await world.aConfig(project, await world.aSchema({ type: 'object' }), 'app', {});
   for (const [name, typed] of Object.entries({ debug: 'false', port: '3000' }))
     expect(await shell.cg('set', `app#/${name}`, typed)).toMatchObject({ code: 0, err: '' });
   expect(await shell.cg('set', 'app#/trace', 'False')).toMatchObject({
     code: 0,
-    err: 'False is taken as the string "False". For a boolean, write false.\n',
+    err: 'False is treated as the string "False". For a boolean, use false.\n',
   });
   expect(JSON.parse((await shell.cg('get', 'app')).out)).toEqual({ debug: false, port: 3000, trace: 'False' });
 });

@@ -28,7 +28,7 @@ const make = (key: string, content: unknown): Promise<unknown> =>
   shell.cg('set', key, JSON.stringify(content), '--schema', schema);
 
 describe('reading', () => {
-  it('list: a table, or what programs read; nothing is no error', async () => {
+  it('list prints a table or JSON, and succeeds for an empty project', async () => {
     expect(await shell.cg('list')).toEqual({ code: 0, out: '', err: `${project.name} has no configs.\n` });
     await make('web', { port: 1 });
     await make('mail', { port: 2 });
@@ -39,7 +39,7 @@ describe('reading', () => {
     expect((await shell.cg('list', '-o', 'env')).code).toBe(2);
   });
 
-  it('get: a config or a value in it, in any format, with every digit', async () => {
+  it('get prints a config or a value in any format, with numbers at full precision', async () => {
     const name = unique('any');
     await world.aSchema(true, name);
     await shell.cg('set', 'app', '{"id": 9223372036854775807, "rate": 1.50, "name": "a b"}', '--schema', name);
@@ -49,15 +49,15 @@ describe('reading', () => {
     expect(await printed('app', '-o', 'env')).toBe("id=9223372036854775807\nrate=1.50\nname='a b'\n");
     expect(await printed('app', '--raw')).toBe('{"id":9223372036854775807,"rate":1.50,"name":"a b"}\n');
     expect(await printed('app#/name', '--raw')).toBe('a b\n');
-    expect(await shell.cg('get', 'app#/none')).toEqual({ code: 2, out: '', err: 'app has nothing at /none.\n' });
+    expect(await shell.cg('get', 'app#/none')).toEqual({ code: 2, out: '', err: 'app has no value at /none.\n' });
     expect(await shell.cg('get', 'none')).toMatchObject({ code: 2, out: '', err: like(/no config "none"/) });
   });
 
-  it('--as-of: what was there at a moment, printed, listed and pulled', async () => {
+  it('--as-of reads a point in time with get, list and pull', async () => {
     await make('app', { port: 1 });
     await make('gone', { port: 1 });
     const [{ updatedAt: then }] = JSON.parse((await shell.cg('list', 'gone', '-o', 'json')).out);
-    await eventually('the clock has moved on', () => new Date().toISOString() > then);
+    await eventually('the clock has advanced', () => new Date().toISOString() > then);
     await shell.cg('set', 'app#/port', '2');
     await shell.cg('delete', 'gone', '--yes');
     expect(await shell.cg('get', 'app#/port', '--as-of', then)).toEqual({ ...fine, out: '1\n' });
@@ -69,14 +69,17 @@ describe('reading', () => {
       { port: 1 },
       { port: 1 },
     ]);
-    expect(await shell.cg('get', 'app', '--as-of', '9w')).toMatchObject({ code: 2, err: like(/no config app at 20/) });
+    expect(await shell.cg('get', 'app', '--as-of', '9w')).toMatchObject({
+      code: 2,
+      err: like(/Config app did not exist at 20/),
+    });
     expect(await shell.cg('list', '--as-of', 'soon')).toMatchObject({
       code: 2,
       err: like(/--as-of "soon" is not a valid time/),
     });
   });
 
-  it('compare: with another project, and with an earlier moment', async () => {
+  it('compare shows differences from another project and from a point in time', async () => {
     await make('app', { port: 1 });
     const other = await world.aProject();
     const there = ['-p', other.name];
@@ -86,25 +89,25 @@ describe('reading', () => {
     expect(differing).toEqual({ code: 1, out: '~ app\n    /port 1 → 2\n+ new\n    + {"port":3}\n', err: '' });
     expect(await shell.cg('compare', other.name)).toMatchObject({ code: 1, out: like(/^- new$/m) });
     const then = new Date().toISOString();
-    await eventually('the clock has moved on', () => new Date().toISOString() > then);
+    await eventually('the clock has advanced', () => new Date().toISOString() > then);
     expect(await shell.cg('compare', '--as-of', then)).toMatchObject({
       code: 0,
       out: '',
-      err: like(/has the same as/),
+      err: like(/is identical to/),
     });
     await shell.cg('set', 'app#/port', '5');
     expect(await shell.cg('compare', '--as-of', then)).toEqual({ code: 1, out: '~ app\n    /port 1 → 5\n', err: '' });
     expect(await shell.cg('compare')).toMatchObject({ code: 2, err: like(/--as-of/) });
   });
 
-  it('watch: changes as they happen, until it is stopped', async () => {
+  it('watch streams changes until it is stopped', async () => {
     await make('app', { port: 1 });
     const watching = shell.start(['watch', 'app']);
     const ended = endOf(watching);
     let [out, err] = ['', ''];
     watching.stdout?.on('data', (text: string) => (out += text));
     watching.stderr?.on('data', (text: string) => (err += text));
-    await eventually('it watches', async () => err.includes('Watching 1 config of'));
+    await eventually('the watch has started', async () => err.includes('Watching 1 config in'));
     await make('other', { port: 1 });
     await shell.cg('set', 'app#/port', '2');
     await eventually('the change', async () => out.includes('app 2  /port 1 → 2\n'));
@@ -117,20 +120,20 @@ describe('reading', () => {
 });
 
 describe('changing', () => {
-  it('set: creates, changes and names what it did; the same again sends nothing', async () => {
+  it('set creates and updates a config, and sends nothing for an unchanged value', async () => {
     expect(await shell.cg('set', 'app', '{"port": 80}')).toMatchObject({ code: 2, err: like(/--schema NAME/) });
     expect(await shell.cg('set', 'app', '{"port": 80}', '--schema', schema, '--note', 'first')).toEqual({
       ...fine,
-      out: 'Created app in version 1.\n',
+      out: 'Created app at version 1.\n',
     });
     expect(await shell.cg('set', 'app#/port', '81')).toEqual({
       ...fine,
-      out: 'app is at version 2.\n  /port 80 → 81\n',
+      out: 'Updated app to version 2.\n  /port 80 → 81\n',
     });
     expect(await shell.cg('set', 'app#/port', '81')).toMatchObject({
       code: 0,
       out: '',
-      err: like(/already, in version 2/),
+      err: like(/already has this value \(version 2\)/),
     });
     expect(await shell.cg('set', 'app#/host', 'db.test')).toMatchObject({ code: 0 });
     expect(await shell.cg('set', 'app', '{"port": "x"}')).toEqual({
@@ -140,32 +143,35 @@ describe('changing', () => {
     });
     const both = '/port must be integer, is string\n/host must be string, is integer\n';
     expect((await shell.cg('set', 'app', '{"port": "x", "host": 1}')).err).toBe(both);
-    expect(await shell.cg('set', 'app', '{port: 1}')).toMatchObject({ code: 1, err: like(/needs double quotes/) });
+    expect(await shell.cg('set', 'app', '{port: 1}')).toMatchObject({
+      code: 1,
+      err: like(/Field names need double quotes/),
+    });
     const { out } = await shell.cg('history', 'app');
     expect(out).toMatch(/^VERSION.*\n3 .*update.*\n2 .*update.*\n1 .*create.*first\n$/);
     expect(await shell.cg('history', 'app', '1', '2')).toEqual({ ...fine, out: '/port 80 → 81\n' });
     expect((await shell.cg('history', 'app', '2')).out).toBe('/host + "db.test"\n');
-    expect((await shell.cg('history', 'app', '3')).err).toBe('app is the same in versions 3 and 3.\n');
+    expect((await shell.cg('history', 'app', '3')).err).toBe('Versions 3 and 3 of app are identical.\n');
     expect(await shell.cg('history', 'app', '9')).toMatchObject({
       code: 2,
-      err: like(/cg history KEY lists the versions/),
+      err: like(/Run `cg history KEY` to list the versions/),
     });
   });
 
-  it('set: a commit hash is a text, also where JSON takes it for a number', async () => {
+  it('set stores a commit hash as a string, even if it is a valid JSON number', async () => {
     await make('app', { port: 1, host: 'a' });
-    const set = { ...fine, out: 'app is at version 2.\n  /host "a" → "72044e0"\n' };
+    const set = { ...fine, out: 'Updated app to version 2.\n  /host "a" → "72044e0"\n' };
     expect(await shell.cg('set', 'app#/host', '72044e0')).toEqual(set);
   });
 
-  it('set: says that a special space was pasted with the value', async () => {
+  it('set rejects a value that was pasted with a special space', async () => {
     await make('app', { port: 1, host: 'a' });
-    const refused = { code: 2, out: '', err: like(/begins or ends with U\+00A0, a special space/) };
+    const refused = { code: 2, out: '', err: like(/starts or ends with the special space character U\+00A0/) };
     expect(await shell.cg('set', 'app#/host', '\u00a0live')).toMatchObject(refused);
     expect(await shell.cg('set', 'app#/host', '"\u00a0live"')).toMatchObject({ code: 0 });
   });
 
-  it('set: takes files as people save them, and pipes', async () => {
+  it('set accepts files in common encodings, and standard input', async () => {
     await make('app', { port: 1, host: 'a' });
     shell.write('app.env', '\ufeff# ours\r\nport=8080\r\nhost=10\r\n');
     expect(await shell.cg('set', 'app', '-f', 'app.env')).toMatchObject(fine);
@@ -183,16 +189,16 @@ describe('changing', () => {
     const both = '{"web":{"port":8080,"host":"10"},"all":[{"port":8080,"host":"10"}]}\n';
     expect((await shell.cg('get', 'nested', '--raw')).out).toBe(both);
     shell.write('wrong.yaml', 'port: 1\nhost: no\n');
-    const err = 'wrong.yaml, line 2: no is false to some readers of YAML and a text to others: write false, or "no".\n';
+    const err = 'wrong.yaml, line 2: no is false in some YAML parsers and a string in others: write false, or "no".\n';
     expect(await shell.cg('set', 'app', '-f', 'wrong.yaml')).toEqual({ code: 1, out: '', err });
   });
 
-  it('rollback and delete: need to be meant, and lose nothing', async () => {
+  it('rollback restores earlier versions, and delete requires --yes and keeps the history', async () => {
     await make('app', { port: 1 });
     await shell.cg('set', 'app#/port', '2');
     expect(await shell.cg('rollback', 'app')).toEqual({
       ...fine,
-      out: 'app is at version 3, as it was in 1.\n  /port 2 → 1\n',
+      out: 'Rolled back app to version 1. It is now at version 3.\n  /port 2 → 1\n',
     });
     expect(await shell.cg('rollback', 'app', '9')).toMatchObject({ code: 2 });
     const strict = unique('strict');
@@ -201,27 +207,27 @@ describe('changing', () => {
     expect(await shell.cg('rollback', 'app')).toMatchObject({ code: 1, err: like(/must be at least 3/) });
     expect(await shell.cg('rollback', 'app', '--with-schema')).toEqual({
       ...fine,
-      out: 'app is at version 5, as it was in 3.\n  /port 3 → 1\n',
+      out: 'Rolled back app to version 3. It is now at version 5.\n  /port 3 → 1\n',
     });
     expect((await shell.cg('history', 'app')).out).toContain(` ${strict} 1`);
-    expect(await shell.cg('delete', 'app')).toMatchObject({ code: 2, err: like(/add --yes/) });
+    expect(await shell.cg('delete', 'app')).toMatchObject({ code: 2, err: like(/Add --yes/) });
     expect(await shell.cg('delete', 'app', '--yes')).toMatchObject({ code: 0, out: '' });
     expect(await shell.cg('get', 'app')).toMatchObject({ code: 2 });
     expect(await shell.cg('list', '--deleted')).toMatchObject({ out: like(/^app +5 /m), err: like(/cg rollback KEY/) });
     expect((await shell.cg('get', 'app', '--version', '2', '--raw')).out).toBe('{"port":2}\n');
   });
 
-  it('edit: opens the editor again with what the schema says, and leaves every number as it was', async () => {
+  it('edit reopens the editor with validation errors, and preserves number literals', async () => {
     const name = unique('any');
     await world.aSchema({ properties: { port: { type: 'integer' } } }, name);
     await shell.cg('set', 'app', '{"port": 1, "id": 9223372036854775807, "rate": 1.0}', '--schema', name);
-    // First a mistake, then the right value when it sees the reason.
+    // The editor first writes an invalid value, and corrects it once it sees the error.
     writeFileSync(
       join(shell.folder, 'editor.sh'),
       'if grep -q "must be integer" "$1"; then sed -i "s/\\"x\\"/2/" "$1"; else sed -i "s/: 1,/: \\"x\\",/" "$1"; fi\n',
     );
     const edited = await shell.with({ EDITOR: 'sh editor.sh' }, '', 'edit', 'app', '--note', 'by hand');
-    expect(edited).toEqual({ code: 0, out: '', err: 'app is at version 2.\n  /port 1 → 2\n' });
+    expect(edited).toEqual({ code: 0, out: '', err: 'Updated app to version 2.\n  /port 1 → 2\n' });
     expect((await shell.cg('get', 'app', '--raw')).out).toBe('{"port":2,"id":9223372036854775807,"rate":1.0}\n');
     expect(await shell.with({ EDITOR: 'true' }, '', 'edit', 'app')).toMatchObject({
       code: 0,
@@ -229,41 +235,41 @@ describe('changing', () => {
     });
     expect(await shell.with({ EDITOR: 'false' }, '', 'edit', 'app')).toMatchObject({
       code: 2,
-      err: like(/Your text is in/),
+      err: like(/Your edits are saved in/),
     });
     const never = await shell.with({ EDITOR: "sed -i 's/port: 2/port: true/'" }, '', 'edit', 'app', '-o', 'yaml');
     expect(never).toMatchObject({ code: 1, err: like(/must be integer.*\nNothing was changed/s) });
   });
 });
 
-describe('what is typed wrongly', () => {
-  it('is told with what is taken, and ends with 2', async () => {
+describe('usage errors', () => {
+  it('explain what is expected, and exit with 2', async () => {
     expect(await shell.cg('lst')).toMatchObject({ code: 2, out: '', err: like(/Did you mean list\?/) });
     expect(await shell.cg('get')).toMatchObject({ code: 2, err: like(/missing required argument 'key'/) });
-    expect(await shell.cg('get', 'a/b')).toMatchObject({ code: 2, err: like(/is no key of a config/) });
+    expect(await shell.cg('get', 'a/b')).toMatchObject({ code: 2, err: like(/is not a valid config key/) });
     expect(await shell.cg('list', '-p', 'nowhere')).toMatchObject({
       code: 2,
-      err: like(/There is no project "nowhere"/),
+      err: like(/Project "nowhere" was not found/),
     });
     expect(await shell.cg('--help')).toMatchObject({ code: 0, err: '' });
   });
 
-  it('one credential or name in place of another is called by its name', async () => {
+  it('point out a credential or name that is used in place of another', async () => {
     const key = await shell.with({ CG_TOKEN: project.apiKey }, '', 'list');
-    expect(key).toMatchObject({ code: 4, err: like(/^CG_TOKEN has the API key of a project.*begins with cgt_/) });
+    expect(key).toMatchObject({ code: 4, err: like(/^CG_TOKEN contains a project API key.*Use an API token \(cgt_/) });
     const told = async (path: string, headers: Record<string, string>): Promise<string> =>
       (await world.http('get', path).set(headers)).body.detail;
     const bearer = { Authorization: `Bearer ${project.apiKey}` };
-    expect(await told('/v1/projects', bearer)).toMatch(/^This is the API key of a project/);
-    expect(await told('/v1/read', { 'X-API-Key': `cgt_${'a'.repeat(43)}` })).toMatch(/^This is the token of a user/);
+    expect(await told('/v1/projects', bearer)).toMatch(/^This is an API key, which services use/);
+    expect(await told('/v1/read', { 'X-API-Key': `cgt_${'a'.repeat(43)}` })).toMatch(/^This is a user's token/);
     const admin = { Authorization: `Bearer ${world.admin.accessToken}` };
     const schemaName = `/v1/schemas/${schema}`;
     expect(await told(schemaName, admin)).toBe(
-      'The schemaId is no id of a schema. If it is the name, GET /v1/schemas?q=NAME finds the id.',
+      'schemaId must be a schema ID. To look up the ID by name, call GET /v1/schemas?q=NAME.',
     );
   });
 
-  it('requests and streams go through the proxy of the environment', async () => {
+  it('requests and streams use the proxy from the environment', async () => {
     await make('app', { port: 1 });
     const proxy = await ScriptedProxy.start();
     const { port } = new URL(world.url);
@@ -272,25 +278,29 @@ describe('what is typed wrongly', () => {
     expect(proxy.asked).toContain(`GET http://cg.test:${port}/v1/projects/${project.id}/configs/app`);
     const watching = shell.start(['watch', 'app'], there);
     const ended = endOf(watching);
-    await eventually('it watches', async () => proxy.asked.some((asked) => asked.includes('/watch')));
+    await eventually('the watch has started', async () => proxy.asked.some((asked) => asked.includes('/watch')));
     watching.kill();
     await ended;
     proxy.mood = 'refusing';
-    const refused = { code: 2, out: '', err: like(/answered 403, which is no answer of Config Guardian/) };
+    const refused = { code: 2, out: '', err: like(/returned HTTP 403, which is not a Config Guardian response/) };
     expect(await shell.with(there, '', 'get', 'app')).toMatchObject(refused);
     const wrong = await shell.with({ ...there, HTTP_PROXY: 'socks5://proxy.test' }, '', 'get', 'app');
-    expect(wrong).toMatchObject({ code: 2, err: like(/^HTTP_PROXY takes the address of an HTTP proxy/) });
+    expect(wrong).toMatchObject({ code: 2, err: like(/^HTTP_PROXY must be the URL of an HTTP proxy/) });
     await proxy.close();
   });
 
-  it('an address where nobody listens is named', async () => {
-    // This end of a connection to the node: nobody else can have its port meanwhile.
+  it('name the URL if the connection is refused', async () => {
+    // Use the local port of an open connection: nothing listens on it, and no other process can take it.
     const socket = connectTo(Number(new URL(world.url).port), '127.0.0.1');
     await once(socket, 'connect');
     const url = `http://127.0.0.1:${socket.localPort}`;
     const away = await shell.with({ CG_URL: url }, '', 'list');
     socket.destroy();
-    expect(away).toEqual({ code: 2, out: '', err: like(/ does not answer: .*ECONNREFUSED.* does the node run\?\n$/) });
+    expect(away).toEqual({
+      code: 2,
+      out: '',
+      err: like(/^Cannot reach .*ECONNREFUSED.* that the server is running\.\n$/),
+    });
     expect(away.err).toContain(url);
   });
 });

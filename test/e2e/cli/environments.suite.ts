@@ -24,7 +24,7 @@ const make = (key: string, content: unknown): Promise<unknown> =>
   shell.cg('set', key, JSON.stringify(content), '--schema', schema);
 
 describe('environments', () => {
-  it('env and promote: make one, show what would arrive, bring it, keep what it has of its own', async () => {
+  it('env create and promote preview and apply changes, and keep overrides', async () => {
     await make('app', { port: 1 });
     const created = await shell.cg('env', 'create', 'production');
     expect(created).toMatchObject({ code: 0, out: like(/^cfg_.{43}\n$/) });
@@ -42,14 +42,17 @@ describe('environments', () => {
     expect(await shell.cg('set', 'app#/port', '9', ...there)).toMatchObject(fine);
     await shell.cg('set', 'app#/port', '2');
     const kept = await shell.cg('promote', 'production', 'app');
-    expect(kept).toMatchObject({ code: 0, err: like(/keeps its own app\/port 9, not 2/) });
+    expect(kept).toMatchObject({ code: 0, err: like(/keeps its override of app\/port: 9, not 2/) });
     expect((await shell.cg('get', 'app', '--raw', ...there)).out).toBe('{"port":9}\n');
     const differing = { code: 1, out: '~ app\n    /port 9 → 2\n', err: '' };
     expect(await shell.cg('compare', 'production')).toEqual(differing);
-    expect(await shell.cg('promote', 'prod')).toMatchObject({ code: 2, err: like(/It has production/) });
+    expect(await shell.cg('promote', 'prod')).toMatchObject({
+      code: 2,
+      err: like(/Available environments: production/),
+    });
   });
 
-  it('a change request for a promotion with a body of more than 64 KiB is opened', async () => {
+  it('opens a change request for a promotion whose body exceeds 64 KiB', async () => {
     await make('app', { port: 1 });
     const created = await world.asAdmin('post', `/v1/projects/${project.id}/environments`).send({ name: 'production' });
     const promotion = { projectId: created.body.id, keys: Array(12_000).fill('app') };
@@ -57,7 +60,7 @@ describe('environments', () => {
     expect({ status, body }).toMatchObject({ status: 201, body: { items: [{ key: 'app' }] } });
   });
 
-  it('promote --from: brings what another environment has tried, and not what came later', async () => {
+  it("promote --from promotes another environment's versions, not later ones", async () => {
     await make('app', { port: 1 });
     for (const name of ['staging', 'production']) await shell.cg('env', 'create', name);
     expect(await shell.cg('promote', 'staging')).toMatchObject({ code: 0, out: 'create app 1\n' });
@@ -66,7 +69,7 @@ describe('environments', () => {
     expect(await shell.cg(...tried, '--dry-run')).toMatchObject({
       code: 0,
       out: 'create app 1\n    + {"port":1}\n',
-      err: 'production would take this.\n',
+      err: 'Dry run: the promotion to production is valid.\n',
     });
     expect(await shell.cg(...tried)).toMatchObject({ code: 0, out: 'create app 1\n' });
     expect((await shell.cg('get', 'app', '--raw', '-p', `${project.name}/production`)).out).toBe('{"port":1}\n');
@@ -74,25 +77,25 @@ describe('environments', () => {
     expect(unknown).toMatchObject({ code: 2, out: '', err: like(/stagin/) });
   });
 
-  it('promote: what is published nowhere, was tried nowhere, or goes, is told with the way on', async () => {
+  it('suggests the next command for unpromoted, untested and deleted configs', async () => {
     await make('app', { port: 1 });
     for (const name of ['staging', 'production']) await shell.cg('env', 'create', name);
     expect(await shell.cg('set', 'app#/port', '2')).toMatchObject({
       code: 0,
-      err: like(new RegExp(`^No environment has this yet .*: cg promote \\w+ app -p ${project.name}\\n$`)),
+      err: like(new RegExp(`^Not yet promoted to any environment .*: cg promote \\w+ app -p ${project.name}\\n$`)),
     });
     expect(await shell.cg('promote', 'production')).toMatchObject({
       code: 0,
-      err: like(/what staging has: --from staging/),
+      err: like(/versions in staging, use --from staging/),
     });
     await shell.cg('delete', 'app', '--yes');
     const { err } = await shell.cg('promote', 'production');
-    const [, undo = ''] = /^app is gone from production\. To bring it back: (.*)$/m.exec(err) ?? [];
+    const [, undo = ''] = /^Deleted app from production\. To restore it, run: (.*)$/m.exec(err) ?? [];
     expect(await shell.bash(undo, {})).toMatchObject({ code: 0 });
     expect((await shell.cg('get', 'app', '--raw', '-p', `${project.name}/production`)).out).toBe('{"port":2}\n');
   });
 
-  it('promote: for an editor of the environment, who may only see the project', async () => {
+  it('promote works for a member of the environment who can only view the base project', async () => {
     await make('app', { port: 1 });
     await shell.cg('env', 'create', 'staging');
     const ada = await world.aUser();
@@ -107,7 +110,7 @@ describe('environments', () => {
   });
 });
 
-it('after a conflict in production, the proposed commands change production and not the project', async () => {
+it('the commands suggested for a conflict in production target production, not the base project', async () => {
   await make('web', { port: 1 });
   await make('mail', { port: 1 });
   await shell.cg('env', 'create', 'production');
@@ -118,7 +121,7 @@ it('after a conflict in production, the proposed commands change production and 
   shell.write('configs/web.json', '{"port": 7}');
   rmSync(join(shell.folder, 'configs', 'mail.json'));
   const { code, err } = await shell.cg('apply', 'configs', '--prune', ...there);
-  const proposed = err.match(/cg (?:set|delete) .*?(?= deletes it\.$|$)/gm) ?? [];
+  const proposed = err.match(/cg (?:set|delete) .*$/gm) ?? [];
   expect([code, proposed.length]).toEqual([1, 2]);
   for (const command of proposed) expect(await shell.bash(command, {})).toMatchObject({ code: 0 });
   expect(await shell.cg('get', 'web#/port', ...there)).toMatchObject({ out: '7\n' });

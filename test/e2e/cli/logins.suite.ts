@@ -23,28 +23,28 @@ const file = (): string => join(shell.folder, '.config', 'config-guardian', 'log
 const logIn = (...more: readonly string[]) =>
   shell.with({}, `${ada.password}\n`, 'login', world.url, '--email', ada.email, '--password-stdin', ...more);
 
-describe('a login', () => {
-  it('lasts until logout, in a file for its owner only', async () => {
+describe('a session', () => {
+  it('lasts until logout, in a file that only its owner can read', async () => {
     expect(await shell.cg('whoami')).toMatchObject({ code: 4, out: '', err: like(/^Log in first: cg login/) });
-    expect(await logIn()).toEqual({ code: 0, out: '', err: `Logged in at ${world.url} as ${ada.email}.\n` });
+    expect(await logIn()).toEqual({ code: 0, out: '', err: `Logged in to ${world.url} as ${ada.email}.\n` });
     expect(statSync(file()).mode & 0o777).toBe(0o600);
     expect(readFileSync(file(), 'utf8')).not.toContain(ada.password);
-    expect(await shell.cg('whoami')).toEqual({ code: 0, out: `${ada.email} at ${world.url}\n`, err: '' });
+    expect(await shell.cg('whoami')).toEqual({ code: 0, out: `${ada.email} on ${world.url}\n`, err: '' });
     const { refreshToken } = JSON.parse(readFileSync(file(), 'utf8')).default;
     expect(await shell.cg('logout')).toMatchObject({ code: 0, err: like(/^Logged out/) });
     expect((await shell.cg('whoami')).code).toBe(4);
     await world.http('post', '/v1/auth/refresh').send({ refreshToken }).expect(401);
   });
 
-  it('ends on the server also when its file cannot be written', async () => {
+  it('is revoked on the server even if its file cannot be written', async () => {
     await logIn();
     const { refreshToken } = JSON.parse(readFileSync(file(), 'utf8')).default;
-    const err = like(/^Logged out at .* no use any more/);
+    const err = like(/^Logged out of .* The tokens are revoked/);
     expect(await shell.bash('ulimit -f 0; cg logout', {})).toMatchObject({ code: 2, err });
     await world.http('post', '/v1/auth/refresh').send({ refreshToken }).expect(401);
   });
 
-  it('is not ended by several commands that renew it at once', async () => {
+  it('survives concurrent refreshes by several commands', async () => {
     await logIn();
     const before = JSON.parse(readFileSync(file(), 'utf8'));
     writeFileSync(file(), JSON.stringify({ default: { ...before.default, expiresAt: 0 } }));
@@ -56,16 +56,16 @@ describe('a login', () => {
     expect(await shell.cg('whoami')).toMatchObject({ code: 0 });
   });
 
-  it('that has ended asks for another one, with its own exit code', async () => {
+  it('asks for a new login with exit code 4 once it has expired', async () => {
     await logIn();
     const held = JSON.parse(readFileSync(file(), 'utf8')).default;
     await world.http('post', '/v1/auth/logout').send({ refreshToken: held.refreshToken }).expect(204);
     writeFileSync(file(), JSON.stringify({ default: { ...held, expiresAt: 0 } }));
-    const err = `Your login has ended. Log in again: cg login ${world.url}\n`;
+    const err = `Your session has expired. Log in again: cg login ${world.url}\n`;
     expect(await shell.cg('whoami')).toEqual({ code: 4, out: '', err });
   });
 
-  it('has a name beside others, and a project of its own', async () => {
+  it('can have a profile name and a default project', async () => {
     const [one, other] = [await world.aProject(), await world.aProject()];
     for (const project of [one, other])
       await world.asAdmin('post', `/v1/projects/${project.id}/roles`).send({ userId: ada.userId, role: 'viewer' });
@@ -76,31 +76,34 @@ describe('a login', () => {
       err: `${one.name} has no configs.\n`,
     });
     await logIn();
-    expect(await shell.cg('list')).toMatchObject({ code: 2, err: like(/^Say which project.*You can see /) });
+    expect(await shell.cg('list')).toMatchObject({ code: 2, err: like(/^Specify a project.*Available projects: /) });
     const chosen = await shell.with({ CG_PROJECT: other.id }, '', 'list');
     expect(chosen).toMatchObject({ code: 0, err: `${other.name} has no configs.\n` });
   });
 
-  it('is refused for a wrong password, and a token goes to no other server', async () => {
+  it('is rejected for a wrong password, and its token is never sent to another server', async () => {
     const wrong = await shell.with({}, 'guess', 'login', world.url, '--email', ada.email, '--password-stdin');
     expect(wrong).toMatchObject({ code: 4, out: '' });
     const address = world.url.replace('http://', '');
     expect(await shell.cg('login', address)).toMatchObject({ code: 2, err: like(/Did you mean http:/) });
     const copied = await shell.cg('login', `${world.url}/console/projects`);
-    expect(copied).toMatchObject({ code: 2, err: like(/^That is the console\..*: cg login http:[/\d.]+:\d+\n$/) });
+    expect(copied).toMatchObject({
+      code: 2,
+      err: like(/^That is the console's URL\..*: cg login http:[/\d.]+:\d+\n$/),
+    });
     expect(await shell.with({ CG_TOKEN: 'x' }, '', 'list')).toMatchObject({
       code: 2,
-      err: like(/CG_TOKEN needs CG_URL/),
+      err: like(/CG_TOKEN requires CG_URL/),
     });
     const unknown = await shell.with({ CG_TOKEN: 'x', CG_URL: world.url }, '', 'list');
-    expect(unknown).toMatchObject({ code: 4, err: like(/does not know the token in CG_TOKEN/) });
+    expect(unknown).toMatchObject({ code: 4, err: like(/rejected CG_TOKEN/) });
     await logIn();
     let asked = 0;
     const other = createServer((_, response) => response.end(String((asked += 1))));
     await once(other.listen(0, '127.0.0.1'), 'listening');
     try {
       const url = `http://127.0.0.1:${(other.address() as AddressInfo).port}`;
-      const err = like(/you are logged in at .* cg login .* --profile NAME/);
+      const err = like(/you are logged in to .* cg login .* --profile NAME/);
       expect(await shell.with({ CG_URL: url }, '', 'list')).toMatchObject({ code: 4, err });
       expect(asked).toBe(0);
     } finally {
@@ -108,7 +111,7 @@ describe('a login', () => {
     }
   });
 
-  itUnless(withoutTools('script'), 'asks on a terminal, and shows no password', async () => {
+  itUnless(withoutTools('script'), 'prompts for the password on a terminal without echoing it', async () => {
     const given = ['login', world.url, '--email', ada.email];
     const { code, out } = await shell.onTerminal(given, [['Password:', `${ada.password}\r`]]);
     expect({ code, out }).toEqual({ code: 0, out: expect.stringContaining(`as ${ada.email}.\n`) });
@@ -118,7 +121,7 @@ describe('a login', () => {
     expect(interrupted).toMatchObject({ code: 130, out: like(/Nothing was changed/) });
     const ended = await shell.onTerminal(given, [['Password:', '\x04']]);
     expect(ended).toMatchObject({ code: 2, out: like(/Nothing was changed/) });
-    expect(await shell.onTerminal(['logout'])).toMatchObject({ code: 0, out: `Logged out at ${world.url}.\n` });
+    expect(await shell.onTerminal(['logout'])).toMatchObject({ code: 0, out: `Logged out of ${world.url}.\n` });
     expect(await shell.onTerminal(['whoami'])).toMatchObject({ code: 4 });
   });
 });

@@ -7,11 +7,11 @@ import { sharedWorld } from '../../support/one-node';
 const root = join(__dirname, '..', '..', '..');
 const folder = 'node_modules/@config-guardian/cli';
 
-describeUnless(withoutTools('bash', 'npm'), 'the package of cg, installed by itself in an empty folder', () => {
+describeUnless(withoutTools('bash', 'npm'), 'the cg package, installed into an empty directory', () => {
   const installed = new InstalledPackage();
   afterAll(() => installed.remove());
 
-  it('is one program without dependencies, and works', async () => {
+  it('works as a single file without dependencies', async () => {
     const world = await sharedWorld();
     const project = await world.aProject();
     await world.aConfig(project, await world.aSchema(), 'app', { port: 80 });
@@ -26,7 +26,7 @@ describeUnless(withoutTools('bash', 'npm'), 'the package of cg, installed by its
     expect(await installed.type(`${login} npx cg get 'app#/port'`)).toBe('80\n');
   });
 
-  it('has the version of the release, and the licences of what is in it', async () => {
+  it("has the release's version, and includes the licenses of bundled code", async () => {
     const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { version: string };
     expect(await installed.type('npx cg --version')).toBe(`${version}\n`);
     const licences = await installed.type(`cat ${folder}/LICENSES.txt`);

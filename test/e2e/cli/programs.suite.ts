@@ -24,8 +24,8 @@ const fine = { code: 0, err: '' };
 const make = (key: string, content: unknown): Promise<unknown> =>
   shell.cg('set', key, JSON.stringify(content), '--schema', schema);
 
-describe('developing', () => {
-  it('run: gives configs to a program and ends as it does', async () => {
+describe('development commands', () => {
+  it('run passes configs to a program and exits with its exit code', async () => {
     await make('app', { port: 80, host: "it's" });
     const run = await shell.cg('run', 'app', '--', 'sh', '-c', 'echo "$port $host"; exit 7');
     expect(run).toEqual({ code: 7, out: "80 it's\n", err: '' });
@@ -36,19 +36,19 @@ describe('developing', () => {
     await world.aSchema({}, name);
     await shell.cg('set', 'deep', '{"port": 81, "limits": {"burst": 5}}', '--schema', name);
     const deep = await shell.cg('run', 'deep', '--', 'sh', '-c', 'echo "$port $limits"');
-    expect(deep).toMatchObject({ code: 0, out: '81 \n', err: like(/nested: deep#\/limits\. --mount FILE gives/) });
+    expect(deep).toMatchObject({ code: 0, out: '81 \n', err: like(/nested: deep#\/limits\. Use --mount FILE/) });
     const whole = await shell.cg('run', 'deep', '--mount', 'deep.yaml', '--', 'cat', 'deep.yaml');
     expect(whole).toEqual({ ...fine, out: 'port: 81\nlimits:\n  burst: 5\n' });
     shell.write('mine.json', 'mine');
     expect(await shell.cg('run', 'app', '--mount', 'mine.json', '--', 'true')).toMatchObject({
       code: 2,
-      err: like(/not replaced/),
+      err: like(/will not be overwritten/),
     });
     expect(await shell.cg('run', 'app', '--', 'no-such-program')).toMatchObject({ code: 127 });
-    expect(await shell.cg('run', 'app')).toMatchObject({ code: 2, err: like(/behind --/) });
+    expect(await shell.cg('run', 'app')).toMatchObject({ code: 2, err: like(/after --/) });
   });
 
-  it.each(['SIGTERM', 'SIGINT'] as const)('run: without a terminal it passes on %s', async (signal) => {
+  it.each(['SIGTERM', 'SIGINT'] as const)('run forwards %s without a terminal', async (signal) => {
     await make('app', { port: 80 });
     const program = `trap "echo ended; exit 5" ${signal.slice(3)}; echo ready; while :; do sleep 0.05; done 2>&-`;
     const child = shell.start(['run', 'app', '--', 'sh', '-c', program], {}, true);
@@ -56,9 +56,9 @@ describe('developing', () => {
     expect(await endOf(child)).toEqual({ code: 5, out: 'ready\nended\n', err: '' });
   });
 
-  it('types: writes them, and says when they are out of date', async () => {
+  it('types generates the file, and detects when it is out of date', async () => {
     await make('app', { port: 1 });
-    expect(await shell.cg('types', '--check')).toMatchObject({ code: 1, err: like(/configs\.ts is not what/) });
+    expect(await shell.cg('types', '--check')).toMatchObject({ code: 1, err: like(/configs\.ts is out of date/) });
     expect(await shell.cg('types')).toMatchObject({ code: 0, out: '' });
     expect(shell.read('configs.ts')).toMatch(
       /export interface Configs \{\n {2}app: (\w+);\n\}[^]*interface \1 \{[^]*port: number;/,
@@ -70,41 +70,45 @@ describe('developing', () => {
     expect(await shell.cg('types', '--check')).toMatchObject({ code: 1 });
   });
 
-  it('run: names a text that is too long for a variable, and gives it as a file', async () => {
+  it('run reports a string that is too long for a variable, and passes it with --mount', async () => {
     const name = unique('any');
     await world.aSchema(true, name);
     shell.write('page.json', JSON.stringify({ port: 80, text: 'x'.repeat(140_000) }));
     expect(await shell.cg('set', 'page', '-f', 'page.json', '--schema', name)).toMatchObject({ code: 0 });
-    const refused = { code: 2, out: '', err: like(/page#\/text\. --mount FILE gives/) };
+    const refused = { code: 2, out: '', err: like(/page#\/text\. Use --mount FILE/) };
     expect(await shell.cg('run', 'page', '--', 'env')).toMatchObject(refused);
     const command = ['sh', '-c', 'echo "$port ${text:-none}"; wc -c < all.json'];
     const run = await shell.cg('run', '--mount', 'all.json', 'page', '--', ...command);
-    expect(run).toMatchObject({ code: 0, out: '80 none\n140031\n', err: like(/Only in the file.*page#\/text/) });
+    expect(run).toMatchObject({
+      code: 0,
+      out: '80 none\n140031\n',
+      err: like(/Written only to the file.*page#\/text/),
+    });
   });
 
-  it('wait: until every instance has said that it has the version', async () => {
+  it('wait blocks until every instance has reported the version', async () => {
     await make('app', { port: 1 });
     const early = await shell.cg('wait', 'app', '--timeout', '100ms');
-    expect(early).toMatchObject({ code: 1, out: '', err: like(/no instance has said that it runs/) });
+    expect(early).toMatchObject({ code: 1, out: '', err: like(/no running instance has reported yet/) });
     const client = await connect({ urls: world.url, apiKey: project.apiKey, app: 'shop', waitMs: 60_000 });
     try {
       await shell.cg('set', 'app#/port', '2');
       const waited = await shell.cg('wait', 'app', '--version', '2', '--timeout', '4m');
-      expect(waited).toEqual({ code: 0, out: '', err: 'Version 2 of app is everywhere: 1 instance.\n' });
-      // The service keeps the key that somebody has replaced.
+      expect(waited).toEqual({ code: 0, out: '', err: 'All instances have version 2 of app (1 instance).\n' });
+      // Rotate the API key while the service keeps using the old one.
       await world.asAdmin('post', `/v1/projects/${project.id}/api-key/regenerate`).expect(200);
       await shell.cg('set', 'app#/port', '3');
-      const refused = await eventually('it is refused', async () => {
+      const refused = await eventually('the old key is rejected', async () => {
         const { err } = await shell.cg('wait', 'app', '--timeout', '100ms');
         return err.includes('is lost') ? undefined : err;
       });
-      expect(refused).toMatch(/ {2}shop \S+ keeps an older one: its API key was replaced/);
+      expect(refused).toMatch(/ {2}shop \S+ is stuck on an older version: its API key was rotated/);
     } finally {
       await client.close();
     }
   });
 
-  it('completion: scripts for shells, which ask for commands and names', async () => {
+  it('completion prints shell scripts, and completes commands and names', async () => {
     await make('checkout', { port: 1 });
     for (const name of ['bash', 'zsh', 'fish'])
       expect(await shell.cg('completion', name)).toMatchObject({ code: 0, out: like(/complete --/) });
@@ -119,14 +123,14 @@ describe('developing', () => {
       [url, 'webhook', 'delete'],
     ]) {
       const { out } = await shell.cg('complete', '--', ...command, '');
-      // A colon would be the end of a word in bash, so a webhook is completed to its id.
+      // A colon ends a word in bash, so a webhook is completed to its ID.
       expect(out.split('\n').flatMap((line) => line.split('\t'))).toContain(name);
     }
   });
 });
 
 describeUnless(withoutTools('script'), 'on a terminal', () => {
-  it('differences have colours, and Ctrl-C reaches a program once', async () => {
+  it('diffs are colored, and Ctrl-C reaches a program exactly once', async () => {
     await make('app', { port: 80 });
     await shell.cg('pull', 'configs');
     shell.write('configs/app.json', '{"port": 81}');

@@ -7,9 +7,9 @@ import { unique } from '../../support/world';
 
 let world: World;
 let project: TestProject;
-/** Administers the project. */
+/** A project administrator. */
 let ada: CommandLine;
-/** An editor, who may approve what ada asks for. */
+/** An editor, who can approve Ada's change requests. */
 let bob: CommandLine;
 
 beforeAll(async () => void (world = await sharedWorld()));
@@ -24,7 +24,9 @@ beforeEach(async () => {
   [ada, bob] = [await as('admin'), await as('editor')];
   expect(await ada.cg('protect', project.name)).toMatchObject({
     code: 0,
-    out: like(/changes when 1 other person approves\. The last change can be undone alone for 24 h\. In an emergency/),
+    out: like(
+      /require 1 approval\. The latest change can be undone without approval for 24 h\. Emergency changes require/,
+    ),
   });
 });
 afterEach(() => {
@@ -34,7 +36,7 @@ afterEach(() => {
 
 const portOf = async (key: string): Promise<string> => (await ada.cg('get', `${key}#/port`)).out.trim();
 
-/** Leaves a request, and returns the beginning of its id. */
+/** Opens a change request and returns its short ID. */
 async function ask(...given: readonly string[]): Promise<string> {
   const { code, out } = await ada.cg(...given, '-o', 'json');
   expect({ code, out }).toMatchObject({ code: 0, out: like(/"state": "\w+"/) });
@@ -44,11 +46,11 @@ async function ask(...given: readonly string[]): Promise<string> {
 const refused = {
   code: 2,
   out: '',
-  err: like(/^Nothing was changed\. Somebody else has to approve this: add --request/),
+  err: like(/^Nothing was changed: this change requires approval\. Add --request/),
 };
 
 describe('a protected project', () => {
-  it('takes a change by way of a request: refused, left, shown, approved by somebody else, published', async () => {
+  it('rejects a direct change, and accepts one that is requested, approved by another user and published', async () => {
     for (const change of [
       ['set', 'web#/port', '2'],
       ['delete', 'web', '--yes'],
@@ -59,11 +61,15 @@ describe('a protected project', () => {
     expect(left).toMatchObject({
       code: 0,
       out: '~ web\n    /port 1 → 2\n',
-      err: like(/^Left request \w{8}\. 1 other person has to approve it: cg approve \w{8}\n$/),
+      err: like(/^Opened change request \w{8}\. It needs 1 approval: cg approve \w{8}\n$/),
     });
     const id = left.err.slice(-9, -1);
     expect((await ada.cg('requests')).out).toMatch(new RegExp(`^ID .*\n${id}  open   0 of 1 .* Change web#/port `));
-    expect(await ada.cg('requests', '--waiting')).toMatchObject({ code: 0, out: '', err: 'No request waits.\n' });
+    expect(await ada.cg('requests', '--waiting')).toMatchObject({
+      code: 0,
+      out: '',
+      err: 'No pending change requests.\n',
+    });
     expect((await bob.cg('requests', '--waiting', '-o', 'json')).out).toContain(`"id": "${id}`);
     expect((await bob.cg('requests', '--mine')).out).toBe('');
     const shown = await bob.cg('requests', 'show', id);
@@ -75,29 +81,29 @@ describe('a protected project', () => {
     expect(await bob.cg('approve', id)).toMatchObject({
       code: 2,
       out: shown.out,
-      err: 'To approve this, add --yes.\n',
+      err: 'Add --yes to approve this change request.\n',
     });
     expect(await ada.cg('publish', id)).toMatchObject({ code: 2, err: like(/^It has 0 of 1 approvals\./) });
     expect(await bob.cg('approve', id, '--yes')).toMatchObject({
       code: 0,
-      err: `Approved. To publish it: cg publish ${id}\n`,
+      err: `Approved. To publish it, run: cg publish ${id}\n`,
     });
     expect(await ada.cg('publish', id)).toMatchObject({ code: 0, err: 'Published Change web#/port.\n' });
     expect(await portOf('web')).toBe('2');
     expect((await ada.cg('requests')).out).toBe('');
     expect((await ada.cg('requests', '--state', 'published')).out).toContain(id);
-    // The last change can be undone alone.
+    // The latest change can be undone without approval.
     expect(await ada.cg('rollback', 'web')).toMatchObject({
       code: 0,
-      out: like(/^web is at version 3, as it was in 1\./),
+      out: like(/^Rolled back web to version 1\. It is now at version 3\./),
     });
   });
 
-  it('rejects, brings up to date, withdraws, and names a request by as much of its id as it needs', async () => {
+  it('supports rejecting, updating and withdrawing change requests by ID prefix', async () => {
     const [first, second] = [await ask('set', 'web#/port', '2', '--request'), await ask('delete', 'mail', '--request')];
     expect(await bob.cg('reject', first, '--note', 'Too low.')).toMatchObject({ code: 0 });
     expect((await ada.cg('requests', 'show', first)).out).toMatch(
-      /\n {2}rejected: It was rejected: Too low\.\n {2}rejected by .*Z: Too low\.\n/,
+      /\n {2}rejected: Rejected: Too low\.\n {2}rejected by .*Z: Too low\.\n/,
     );
     expect(await ada.cg('withdraw', first)).toMatchObject({ code: 0, err: 'Withdrew Change web#/port.\n' });
     expect(await ada.cg('set', 'web#/port', '5', '--emergency', 'It is down.')).toMatchObject({ code: 0 });
@@ -109,20 +115,23 @@ describe('a protected project', () => {
     expect(await ada.cg('set', 'web', ...rules, other, '--request')).toMatchObject({ code: 0, out: schemas });
     const urgent = await bob.cg('requests', '--waiting');
     const [, emergency = ''] = /^(\w{8}) {2}emergency .* web /m.exec(urgent.out) ?? [];
-    expect(await bob.cg('approve', emergency, '--yes')).toMatchObject({ code: 0, err: like(/^You have looked at it/) });
+    expect(await bob.cg('approve', emergency, '--yes')).toMatchObject({
+      code: 0,
+      err: like(/^Acknowledged the emergency change/),
+    });
     await ada.cg('set', 'web#/port', '6', '--emergency', 'Still down.');
     expect((await ada.cg('requests', 'show', third)).out).toContain('changed since');
     expect(await ada.cg('requests', 'update', third)).toMatchObject({
       code: 0,
       out: like(/~ web\n {4}\/host \+ "b"\n$/),
     });
-    expect(await ada.cg('withdraw', '')).toMatchObject({ code: 2, err: like(/^There is no request ""/) });
+    expect(await ada.cg('withdraw', '')).toMatchObject({ code: 2, err: like(/^Change request "" was not found/) });
     expect(await ada.cg('withdraw', second)).toMatchObject({ code: 0 });
     const { out } = await ada.cg('complete', '--', 'publish', '');
     expect(out).toContain(`${third}\tChange web (open)\n`);
   });
 
-  it('takes files by way of a request, which the next one from the same folder replaces', async () => {
+  it('accepts files in a change request, which the next one from the same directory replaces', async () => {
     expect(await ada.cg('pull', 'configs')).toMatchObject({ code: 0 });
     ada.write('configs/web.json', '{"port": 2}');
     expect(await ada.cg('apply', 'configs')).toMatchObject(refused);
@@ -134,47 +143,51 @@ describe('a protected project', () => {
     expect(JSON.parse((await ada.cg('requests', '-o', 'json')).out)).toMatchObject([{ title: 'Apply mail, web' }]);
   });
 
-  it('takes a promotion by way of a request, and a dry run says so', async () => {
+  it('accepts a promotion in a change request, and mentions approval in a dry run', async () => {
     expect(await ada.cg('env', 'create', 'production')).toMatchObject({ code: 0 });
     expect(await ada.cg('protect', `${project.name}/production`)).toMatchObject({ code: 0 });
     expect(await ada.cg('promote', 'production')).toMatchObject(refused);
     expect(await ada.cg('promote', 'production', 'web', '--dry-run')).toMatchObject({
       code: 0,
       out: 'create web 1\n    + {"port":1}\n',
-      err: like(/would take this\. Somebody else has to approve it: --request asks for that\.\n$/),
+      err: like(/is valid\. Approval is required: use --request to open a change request\.\n$/),
     });
     const left = await ada.cg('promote', 'production', 'web', '--request');
-    expect(left).toMatchObject({ code: 0, out: '+ web\n    + {"port":1}\n', err: like(/^Left request /) });
+    expect(left).toMatchObject({ code: 0, out: '+ web\n    + {"port":1}\n', err: like(/^Opened change request /) });
     expect((await ada.cg('requests', '-p', `${project.name}/production`)).out).toContain('Promote web to production');
     const now = await ada.cg('promote', 'production', 'web', '--emergency', 'It has no config.');
     expect(now).toMatchObject({ code: 0, out: 'create web 1\n' });
     expect(await ada.cg('promote', 'production', 'web', '--request')).toMatchObject({
       code: 0,
-      err: 'production has everything already.\n',
+      err: 'production is already up to date.\n',
     });
   });
 
-  it('a text replaced everywhere can be asked for, and does not say again that it must be', async () => {
+  it('accepts a replacement in a change request, and names the cg flag instead of the API route', async () => {
     await ada.cg('set', 'web#/host', '"old.example"', '--emergency', 'It has no host.');
     const asked = ['replace', 'old.example', 'new.example'];
-    expect((await ada.cg(...asked)).out).toMatch(/^~ web\n.*\n.*approve/);
+    expect(await ada.cg(...asked)).toEqual({
+      code: 0,
+      out: '~ web\n    /host "old.example" → "new.example"\n',
+      err: like(/Approval is required: use --request to open a change request\.\n$/),
+    });
     expect(await ada.cg(...asked, '--request')).toEqual({
       code: 0,
       out: '~ web\n    /host "old.example" → "new.example"\n',
-      err: like(/^Left request /),
+      err: like(/^Opened change request /),
     });
     await ada.cg('set', 'web', '{"port": 2, "host": "db1"}', '--emergency', 'It moved.');
     expect(await ada.cg('replace', '1', '0', '--request')).toEqual({
       code: 1,
       out: '~ web\n    /host "db1" → "db0"\n',
-      err: like(/^Left request .*\n~ mail\n    \/port must be .*\n1 config cannot be changed so/),
+      err: like(/^Opened change request .*\n~ mail\n    \/port must be .*\n1 config could not be changed/),
     });
   });
 
-  it('says why an approved request cannot be published', async () => {
+  it('shows why an approved change request cannot be published', async () => {
     const id = await ask('set', 'web#/port', '2', '--request', '--at', '2030-12-24T18:00');
     await bob.cg('approve', id, '--yes');
-    expect((await bob.cg('requests', 'show', id)).out).toMatch(/\n {2}approved: It waits until 2030-12-24T/);
+    expect((await bob.cg('requests', 'show', id)).out).toMatch(/\n {2}approved: Scheduled for 2030-12-24T/);
     const { id: userId } = JSON.parse((await ada.cg('whoami', '-o', 'json')).out) as { id: string };
     await world.asAdmin('delete', `/v1/projects/${project.id}/roles/${userId}`).expect(204);
     expect((await bob.cg('requests', 'show', id)).out).toContain(
@@ -182,7 +195,7 @@ describe('a protected project', () => {
     );
   });
 
-  it('weakens its protection for system administrators alone', async () => {
+  it('lets only system administrators weaken its protection', async () => {
     const root = CommandLine.in(world, project);
     const stronger = await ada.cg('protect', project.name, '--approvals', '2', '--emergency', 'nobody', '-o', 'json');
     expect(JSON.parse(stronger.out)).toEqual({ approvals: 2, undoHours: 24, emergency: 'nobody' });
@@ -198,13 +211,13 @@ describe('a protected project', () => {
   });
 });
 
-describe('a time', () => {
-  it('is understood by the clock of the machine, said with its zone, and kept', async () => {
+describe('scheduled and temporary changes', () => {
+  it('are parsed in the local time zone, which is shown and stored', async () => {
     const left = await ada.cg('set', 'web#/port', '2', '--at', '2030-12-24T18:00', '--until', '+2h');
     expect(left).toMatchObject({
       code: 0,
       err: like(
-        /^To be published on Tue 2030-12-24 18:00 Asia\/Tokyo\.\nTo end on Tue 2030-12-24 20:00 Asia\/Tokyo\.\nLeft/,
+        /^Scheduled for Tue 2030-12-24 18:00 Asia\/Tokyo\.\nExpires on Tue 2030-12-24 20:00 Asia\/Tokyo\.\nOpened/,
       ),
     });
     const { out } = await ada.cg('requests', '-o', 'json');
@@ -221,17 +234,20 @@ describe('a time', () => {
     expect(both).toMatchObject({ code: 2, err: like(/cannot be used with option '--until/) });
   });
 
-  it('needs no protection: what waits for nothing is published at once', async () => {
+  it('work without protection, and are published immediately unless scheduled', async () => {
     await world.asAdmin('delete', `/v1/projects/${project.id}/protection`).expect(204);
     const sale = await ada.cg('set', 'web#/port', '2', '--until', '+2h');
-    expect(sale).toMatchObject({ code: 0, err: like(/\nNobody has to approve it, so it is published already\.\n$/) });
+    expect(sale).toMatchObject({
+      code: 0,
+      err: like(/\nNo approval is required, so the change request was published immediately\.\n$/),
+    });
     expect(await portOf('web')).toBe('2');
     const later = await ada.cg('set', 'mail#/port', '2', '--at', '+2h');
-    expect(later).toMatchObject({ code: 0, err: like(/To take it back: cg withdraw \w{8}\n$/) });
+    expect(later).toMatchObject({ code: 0, err: like(/To withdraw it, run: cg withdraw \w{8}\n$/) });
     expect(await portOf('mail')).toBe('1');
   });
 
-  it('says why a request was not published then, and how it can be now', async () => {
+  it('show why publishing failed, and how to publish now', async () => {
     const id = await ask('set', 'web#/port', '2', '--at', '+3s');
     let shown = '';
     await eventually(async (seen) => {
@@ -240,26 +256,28 @@ describe('a time', () => {
     });
     expect(shown).toMatch(/\n {2}failed, .*Z: It has 0 of 1 approvals\.\n/);
     expect(await bob.cg('approve', id, '--yes')).toMatchObject({ code: 0 });
-    expect((await ada.cg('requests', 'show', id)).out).toContain(`\n  failed\n  To publish it now: cg publish ${id}\n`);
+    expect((await ada.cg('requests', 'show', id)).out).toContain(
+      `\n  failed\n  To publish it now, run: cg publish ${id}\n`,
+    );
   });
 });
 
 describeUnless(withoutTools('script'), 'on a terminal', () => {
-  it('a refused change becomes a request, and an approval asks first', async () => {
-    const question = 'Leave a request for it? (y/n): ';
+  it('offers a change request for a rejected change, and confirms an approval', async () => {
+    const question = 'Open a change request? (y/n): ';
     const no = await ada.onTerminal(['set', 'web#/port', '2'], [[question, 'n\r']]);
-    expect(no).toMatchObject({ code: 2, out: like(/\nNothing was changed\./) });
+    expect(no).toMatchObject({ code: 2, out: like(/\nNothing was changed: /) });
     const yes = await ada.onTerminal(['set', 'web#/port', '2'], [[question, 'y\r']]);
-    expect(yes).toMatchObject({ code: 0, out: like(/\nLeft request \w{8}\./) });
+    expect(yes).toMatchObject({ code: 0, out: like(/\nOpened change request \w{8}\./) });
     const [, id = ''] = /cg approve (\w{8})/.exec(yes.out) ?? [];
-    const kept = await bob.onTerminal(['approve', id], [['Approve this? (y/n): ', '\r']]);
-    expect(kept).toMatchObject({ code: 0, out: like(/\/port 1 → 2\n.*\nIt is as it was\.\n$/s) });
-    expect(await bob.onTerminal(['approve', id], [['Approve this? (y/n): ', 'y\r']])).toMatchObject({
+    const kept = await bob.onTerminal(['approve', id], [['Approve this change request? (y/n): ', '\r']]);
+    expect(kept).toMatchObject({ code: 0, out: like(/\/port 1 → 2\n.*\nNothing was changed\.\n$/s) });
+    expect(await bob.onTerminal(['approve', id], [['Approve this change request? (y/n): ', 'y\r']])).toMatchObject({
       code: 0,
       out: like(/\nApproved\. /),
     });
-    // An editor is asked after the text is saved.
+    // cg edit prompts after the file is saved.
     const edited = await ada.onTerminal(['edit', 'mail'], [[question, 'y\r']], { EDITOR: 'sed -i s/1/3/' });
-    expect(edited).toMatchObject({ code: 0, out: like(/\nLeft request /) });
+    expect(edited).toMatchObject({ code: 0, out: like(/\nOpened change request /) });
   });
 });

@@ -21,10 +21,10 @@ beforeEach(async () => {
 });
 afterEach(() => shell.remove());
 
-/** Does what a message advises, as somebody would who copies it. */
+/** Runs the command that a message suggests, as a user would by copying it. */
 async function advised(message: string): Promise<string> {
   const [, words] = /: cg (.*)\n$/.exec(message) ?? [];
-  if (words === undefined) throw new Error(`This names no command: ${message}`);
+  if (words === undefined) throw new Error(`The message suggests no command: ${message}`);
   const { code, out, err } = await shell.cg(...words.split(' '));
   if (code !== 0) throw new Error(err);
   return out.trim();
@@ -32,7 +32,7 @@ async function advised(message: string): Promise<string> {
 
 const notFull = process.platform === 'linux' ? undefined : 'only Linux has /dev/full';
 
-describeUnless(notFull, 'a secret that is shown once, on a full disk', () => {
+describeUnless(notFull, 'printing a one-time secret to a full disk', () => {
   const printsKey = /^cfg_.{43}$/;
 
   it.each([
@@ -40,26 +40,24 @@ describeUnless(notFull, 'a secret that is shown once, on a full disk', () => {
     ['project new-key', () => project.name, printsKey],
     ['env create', () => 'production', printsKey],
     ['token create', () => 'CI', /^$/],
-  ])('cg %s says that it is lost, and how to get another one', async (command, name, printed) => {
+  ])('cg %s reports that it is lost, and how to get another one', async (command, name, printed) => {
     const { code, err } = await shell.bash(`cg ${command} ${name()} > /dev/full`, {});
     expect(code).toBe(2);
-    expect(err).toMatch(
-      /^The output cannot be written: no space left on device\.\nSo nobody has seen the (API key|token) /,
-    );
+    expect(err).toMatch(/^Cannot write the output: no space left on device\.\nThis lost the API (key|token) /);
     expect(await advised(err)).toMatch(printed);
   });
 
-  it('a new key that is lost leaves the old one to those who have it, if --grace says so', async () => {
+  it('replacing a lost key keeps the old one valid if --grace was used', async () => {
     const { err } = await shell.bash(`cg project new-key ${project.name} --grace 1h > /dev/full`, {});
     const next = await advised(err);
     for (const key of [project.apiKey, next]) await world.http('get', '/v1/read').set('X-API-Key', key).expect(200);
   });
 
-  it('cg webhook: a secret can be replaced', async () => {
+  it('cg webhook shows how to replace a lost signing secret', async () => {
     const receiver = await WebhookReceiver.start();
     try {
       const created = await shell.bash(`cg webhook create ${receiver.url} > /dev/full`, {});
-      expect(created).toMatchObject({ code: 2, err: like(/nobody has seen the secret of the webhook http/) });
+      expect(created).toMatchObject({ code: 2, err: like(/This lost the signing secret of webhook http/) });
       expect(await advised(created.err)).toMatch(/^whsec_/);
       const replaced = await shell.bash(`cg webhook new-secret ${receiver.url} > /dev/full`, {});
       expect(await advised(replaced.err)).toMatch(/^whsec_/);
@@ -69,15 +67,12 @@ describeUnless(notFull, 'a secret that is shown once, on a full disk', () => {
   });
 });
 
-it('a secret that nobody reads is told, while other output may end early', async () => {
+it('a closed pipe is an error for a secret, but not for other output', async () => {
   const creating = shell.start(['project', 'create', unique('shop')]);
   const ended = endOf(creating);
   creating.stdout?.destroy();
   const { code, err } = await ended;
-  expect([code, err]).toEqual([
-    2,
-    like(/^The output cannot be written: nobody reads it\.\nSo nobody has seen the API key/),
-  ]);
+  expect([code, err]).toEqual([2, like(/^Cannot write the output: the pipe is closed\.\nThis lost the API key/)]);
   expect(await advised(err)).toMatch(/^cfg_/);
   const listing = shell.start(['project', 'list']);
   const listed = endOf(listing);
@@ -85,20 +80,20 @@ it('a secret that nobody reads is told, while other output may end early', async
   expect(await listed).toMatchObject({ code: 0, err: '' });
 });
 
-it('Ctrl-C while a change is on its way says that it may have been made', async () => {
+it('Ctrl-C during a write warns that it may have been applied', async () => {
   const way = createServer(() => creating.kill('SIGINT')).listen(0, '127.0.0.1');
   await once(way, 'listening');
   const there = { CG_URL: `http://127.0.0.1:${(way.address() as AddressInfo).port}` };
   const creating = shell.start(['project', 'create', 'shop'], there);
-  const err = 'Ended before the server answered: the change may have been made.\n';
+  const err = 'Interrupted before the server responded. The change may have been applied.\n';
   expect(await endOf(creating)).toEqual({ code: 130, out: '', err });
   way.closeAllConnections();
   way.close();
 });
 
-it('a secret whose answer was lost on its way is told', async () => {
+it('reports a secret whose response was lost', async () => {
   let isLost = false;
-  /** The node gets each request, and the first answer to a change does not arrive. */
+  /** Forwards every request, but drops the first response to a write. */
   const relay = async (asked: IncomingMessage, response: ServerResponse): Promise<void> => {
     const { method = '', url = '', headers } = asked;
     const { authorization = '', 'idempotency-key': id = '' } = headers;
@@ -116,6 +111,6 @@ it('a secret whose answer was lost on its way is told', async () => {
   const { code, out, err } = await shell.with(there, '', 'project', 'create', unique('shop'));
   way.closeAllConnections();
   way.close();
-  expect([code, out, err]).toEqual([2, '', like(/^The answer with the API key of shop.* was lost on its way/)]);
+  expect([code, out, err]).toEqual([2, '', like(/^The response with the API key of shop.* was lost/)]);
   expect(await advised(err)).toMatch(/^cfg_/);
 });

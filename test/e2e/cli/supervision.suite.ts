@@ -16,19 +16,19 @@ let shell: CommandLine;
 
 const agent = ['agent', '--restart'];
 const start = (...args: readonly string[]): Supervisor => Supervisor.start(shell, args);
-/** A start script that stays the parent of its server. */
+/** A start script that remains the parent of its server. */
 const script = (command: string): readonly string[] => ['--', 'sh', '-c', `${command}; exit $?`];
 const servers = (): readonly number[] =>
   processesIn(shell).flatMap(({ pid, command }) => (/^\S+ \S+supervised-server/.test(command) ? [pid] : []));
 
-/** Starts `cg` on a terminal of its own. The test types into `child.stdin`. */
+/** Starts `cg` on its own terminal. The test types into `child.stdin`. */
 function startOnTerminal(...args: readonly string[]): Supervisor {
   const { command, options } = shell.invocation(args);
   const line = command.map((word) => `'${word.replaceAll("'", `'\\''`)}'`).join(' ');
   return new Supervisor(spawn('script', ['-qec', `exec ${line}`, '/dev/null'], options));
 }
 
-/** Changes the config, and checks that each process of the old service was replaced. */
+/** Changes the config, and checks that every process of the old service was replaced. */
 async function expectRestart(cg: Supervisor, last: 'server' | 'worker'): Promise<void> {
   await cg.prints(`${last} has 1`);
   const old = servers();
@@ -101,7 +101,7 @@ describeUnless(withoutProc, 'cg as a process supervisor', () => {
       await cg.prints('server has 1');
       cg.child.kill('SIGTERM');
       await cg.prints('server SIGTERM');
-      await cg.prints('sh has ended');
+      await cg.prints('sh exited');
       expect([cg.child.exitCode, servers().length]).toEqual([null, 1]);
       shell.write('finish', '');
       expect(await cg.exited).toBe(0);
@@ -135,10 +135,10 @@ describeUnless(withoutProc, 'cg as a process supervisor', () => {
       expect(cg.err).not.toMatch(/debugger|inspector/i);
     });
 
-    it('stops a reload command that takes too long, with a daemon that it has started', async () => {
+    it('stops a reload command that times out, including a daemon that it started', async () => {
       const reload = `test -e ran && exit; touch ran; (setsid sleep 600 &); sleep 600`;
       const cg = start('agent', '--write', 'app=app.json', '--reload', reload, '--reload-timeout', '300ms');
-      await cg.prints('took too long');
+      await cg.prints('it timed out');
       expect(await cg.stop()).toBe(0);
       expect(processesIn(shell)).toEqual([]);
     });
@@ -164,13 +164,13 @@ describeUnless(withoutProc, 'cg as a process supervisor', () => {
         cg.child.kill(signal);
         await cg.prints(`server ${signal}`);
       }
-      // Both are a clean stop for systemd, which exit code 143 is not.
+      // systemd counts both as a clean stop, unlike exit code 143.
       expect(await cg.stop()).toBe(name === 'agent' ? 0 : 'SIGTERM');
       expect(processesIn(shell)).toEqual([]);
       expect(cg.out + cg.err).not.toMatch(/worker SIG|debugger|inspector/i);
     });
 
-    it('takes its service along when it is killed', async () => {
+    it('kills its service when it is killed itself', async () => {
       const cg = start(...command, ...script(`${server} fork`));
       await cg.prints('worker has 1');
       await cg.stop('SIGKILL');
@@ -179,7 +179,7 @@ describeUnless(withoutProc, 'cg as a process supervisor', () => {
   });
 
   describe('cg run', () => {
-    it('leaves what a command has started in the background when the command exits by itself', async () => {
+    it('leaves background processes running if the command exits by itself', async () => {
       const cg = start('run', ...script(`${server} & true`));
       expect(await cg.exited).toBe(0);
       await cg.prints('server has 1');
@@ -229,7 +229,7 @@ describeUnless(withoutProc, 'cg as a process supervisor', () => {
       expect(cg.err).not.toMatch(/warning|debugger/i);
     });
 
-    it('cg run passes on stdin, the exact environment and the exit code', async () => {
+    it('cg run passes through stdin, the exact environment and the exit code', async () => {
       const print = `process.stdin.pipe(process.stdout); console.log(JSON.stringify(process.env)); process.exitCode = 7`;
       const environmentOf = async (launcher: readonly string[]): Promise<unknown> => {
         const variables = ['env', 'spring.profile=a b', 'IFS=x', 'pid=kept'];

@@ -15,7 +15,7 @@ beforeAll(async () => {
   await world.aSchema(undefined, schema);
 });
 
-/** What somebody types, with its exit code. Each command makes what a later one needs; `file:` writes a file. */
+/** Command lines with their exit codes. Later steps depend on earlier ones; `file:` writes a file. */
 const steps: readonly (readonly [code: number, line: string])[] = [
   [0, 'whoami'],
   [0, 'list'],
@@ -56,7 +56,7 @@ const steps: readonly (readonly [code: number, line: string])[] = [
 
 const variables = { EDITOR: 'sed -i s/2/3/', NO_COLOR: '1' };
 
-/** Without what differs from one project and moment to the next. */
+/** Masks everything that differs between projects and runs. */
 const alike = (text: string, project: string): readonly string[] =>
   text
     .replaceAll(project, 'PROJECT')
@@ -91,19 +91,19 @@ async function typed(isOnTerminal: boolean): Promise<readonly object[]> {
 }
 
 describeUnless(withoutTools('script'), 'on a terminal', () => {
-  it('each command does what it does in a pipe, with the same exit code', async () => {
+  it('every command has the same output and exit code as in a pipe', async () => {
     const [piped, onTerminal] = await Promise.all([typed(false), typed(true)]);
     const wanted = steps.filter(([, line]) => !line.startsWith('file:')).map(([code, line]) => ({ code, line }));
     expect(piped).toMatchObject(wanted);
     expect(onTerminal).toEqual(piped);
   });
 
-  it('watch goes on until Ctrl-C, which ends it with 130, as a signal does in a pipe', async () => {
+  it('watch runs until Ctrl-C and exits with 130, as it does on a signal in a pipe', async () => {
     const project = await world.aProject();
     const shell = CommandLine.in(world, project);
     try {
-      const watched = await shell.onTerminal(['watch'], [['Ctrl-C ends it.', '\x03']]);
-      expect(watched).toMatchObject({ code: 130, out: like(/^Watching 0 configs of /) });
+      const watched = await shell.onTerminal(['watch'], [['Press Ctrl-C to stop.', '\x03']]);
+      expect(watched).toMatchObject({ code: 130, out: like(/^Watching 0 configs in /) });
       const child = shell.start(['watch']);
       child.stderr?.once('data', () => child.kill('SIGINT'));
       expect(await endOf(child)).toMatchObject({ code: 130, out: '' });
@@ -112,15 +112,18 @@ describeUnless(withoutTools('script'), 'on a terminal', () => {
     }
   });
 
-  it('says what takes long, and says it in no pipe', async () => {
+  it('shows progress, which a pipe does not get', async () => {
     const project = await world.aProject();
     const shell = CommandLine.in(world, project);
     try {
       await shell.cg('set', 'app', '{"port": 1}', '--schema', schema);
       const wait = ['wait', 'app', '--timeout', '3s'];
       const [piped, shown] = await Promise.all([shell.cg(...wait), shell.onTerminal(wait)]);
-      expect(shown).toMatchObject({ code: 1, written: like(/\r\x1b\[KWaiting for instances that have app 1 …/) });
-      expect(piped).toMatchObject({ code: 1, out: '', err: like(/^Not everybody has version 1 of app:\n/) });
+      expect(shown).toMatchObject({
+        code: 1,
+        written: like(/\r\x1b\[KWaiting for all instances to apply version 1 of app …/),
+      });
+      expect(piped).toMatchObject({ code: 1, out: '', err: like(/^Timed out waiting for version 1 of app:\n/) });
     } finally {
       shell.remove();
     }

@@ -53,7 +53,7 @@ it('names, notes, fields and values cannot forge a line or control the terminal'
   expect((await shell.cg('get', 'app', '--raw')).out).toBe(`${content(hostile)}\n`);
   expect((await shell.cg('project', 'list', '-o', 'json')).out).toContain(JSON.stringify(project));
 
-  // JSON allows C1 and bidi controls in strings. A terminal gets them as JSON escapes, which mean the same.
+  // JSON allows C1 and bidirectional controls in strings. A terminal gets the equivalent JSON escapes.
   const { out } = await shell.onTerminal(['get', 'app']);
   expect(out).not.toMatch(controlCharacter);
   expect(JSON.parse(out)).toEqual({ [hostile]: hostile });

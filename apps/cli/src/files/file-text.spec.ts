@@ -19,8 +19,6 @@ describe('decodeFile and encodeFile', () => {
   });
 
   it('reports the position of invalid UTF-8', () => {
-    expect(() => decodeFile(Buffer.from('a: 1\nb: grün', 'latin1'))).toThrow(
-      /not UTF-8: there is 0xFC at line 2.*Save/,
-    );
+    expect(() => decodeFile(Buffer.from('a: 1\nb: grün', 'latin1'))).toThrow(/not UTF-8: found 0xFC at line 2.*Save/);
   });
 });

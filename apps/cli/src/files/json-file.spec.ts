@@ -70,8 +70,8 @@ describe('jsonFile', () => {
 
   it.each([
     ['{\n"a": 1\n"b": 2}', 3, 'A comma is missing'],
-    ['{\n"a": tru}', 2, 'A text needs double quotes'],
-    ['{"a": 1,\n "b": {"c": 1,\n "c": 2}}', 2, '/b/c is a member name that appears twice'],
+    ['{\n"a": tru}', 2, 'Strings need double quotes'],
+    ['{"a": 1,\n "b": {"c": 1,\n "c": 2}}', 2, '/b/c is a duplicate field name'],
     ['{"a": 1,\n,}', 2, 'found ","'],
     ['# a\n{}', 1, 'Comments'],
   ])('reports the error and line for %j', (wrong, line, message) => {
