@@ -86,7 +86,7 @@ const programs: readonly GoldenStep[] = [
   step('login-grant-take-displaced', takeLogin, { code: 'beef', answerHash: null, ...login('program-4') }),
 ];
 
-/** Later than all entries before. */
+/** Later than all earlier entries. */
 const asked = Date.parse('2027-04-01T00:00:00.000Z');
 const minutesLater = (minutes: number) => ({ at: asked + minutes * 60_000 });
 const session = (minutes: number) => ({
@@ -114,7 +114,7 @@ const endings: readonly GoldenStep[] = [
 ];
 
 const kim = { issuer, subject: 'kim' };
-/** After the endings, because the log had those already. */
+/** Kept separate because they were appended to the log after `accountSteps`. */
 export const accountNameSteps: readonly GoldenStep[] = [
   step('account-name', nameAccount, { ...kim, name: 'Kim "Ω"' }),
   step('account-name-gone', nameAccount, { ...kim, name: null }),
@@ -122,5 +122,5 @@ export const accountNameSteps: readonly GoldenStep[] = [
   step('account-name-of-nobody', nameAccount, { issuer, subject: 'nobody', name: 'Nobody' }),
 ];
 
-/** `kim` is new and `mia` was here before; both are in a group that gets a role. */
+/** `kim` is a new SSO user and `mia` an existing user. Both are in a group that is granted a role. */
 export const accountSteps: readonly GoldenStep[] = [...people, ...roles, ...programs, ...renewals, ...endings];

@@ -7,7 +7,7 @@ import { bytesOf, envelopeOf, goldenLines, isEntry } from './golden-log';
 
 const entries = goldenLines().filter(isEntry);
 
-/** The types of every `*.events.ts`. */
+/** Collects the event types from all `*.events.ts` files. */
 async function definedEvents(): Promise<readonly string[]> {
   const sources = join(__dirname, '..', '..', 'apps', 'server', 'src');
   const files = readdirSync(sources, { recursive: true, encoding: 'utf8' });
@@ -18,13 +18,13 @@ async function definedEvents(): Promise<readonly string[]> {
 }
 
 describe('domain events', () => {
-  it('are written down for every command, or that it has none', () => {
+  it('are documented for every command, including those that emit none', () => {
     const registered = createRegistry().commands.map(({ type }) => type);
     const written = [...Object.keys(eventsOfCommands), ...commandsWithoutEvents];
     expect([...written].sort()).toEqual([...new Set(registered)].sort());
   });
 
-  it('are exactly those of each command of the golden log, and every event there is is told in it', async () => {
+  it('match the documentation for each command in the golden log, which emits every event type', async () => {
     const machine = new StateMachine(createRegistry());
     const told = new Set<string>();
     for (const entry of entries) {

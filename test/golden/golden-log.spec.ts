@@ -8,7 +8,7 @@ import type { GoldenEntry } from './golden-log';
 import { bytesOf, envelopeOf, goldenLines, isEntry, replayGolden } from './golden-log';
 import { goldenSteps } from './golden-steps';
 
-/** They have nothing to refuse: what is not there is no mistake. */
+/** These commands cannot be rejected: for them, a missing row is not an error. */
 const neverRejected = new Set([
   'session.end@1',
   'session.purge-expired@1',
@@ -35,7 +35,7 @@ const neverRejected = new Set([
 const lines = goldenLines();
 const entries = lines.filter(isEntry);
 
-/** The outcomes that the log holds of each `type@version`. */
+/** Returns the outcomes that the log contains for each `type@version`. */
 function outcomes(): ReadonlyMap<string, ReadonlySet<string>> {
   const found = new Map<string, Set<string>>();
   for (const entry of entries) {
@@ -48,12 +48,12 @@ function outcomes(): ReadonlyMap<string, ReadonlySet<string>> {
 }
 
 describe('the golden log', () => {
-  it('does what it did when its commands were released', () => {
+  it('replays with the same outcomes and state hashes as when it was released', () => {
     expect(replayGolden(lines).differences).toEqual([]);
     expect(lines.at(-1)).toHaveProperty('stateHash');
   });
 
-  it('holds every registered command, with both outcomes where it has two', () => {
+  it('covers every registered command, both applied and rejected where possible', () => {
     const held = outcomes();
     const wanted = createRegistry().commands.map(({ type, version }) => commandName(type, version));
     for (const name of wanted) {
@@ -63,7 +63,7 @@ describe('the golden log', () => {
     expect([...held.keys()].sort()).toEqual(wanted.sort());
   });
 
-  it('knows the commands of every feature folder', async () => {
+  it('uses a registry that contains the commands of every feature folder', async () => {
     const sources = join(__dirname, '..', '..', 'apps', 'server', 'src');
     const registry = createRegistry();
     const folders = readdirSync(sources, { withFileTypes: true }).filter((folder) => folder.isDirectory());
@@ -82,19 +82,19 @@ describe('the golden log', () => {
     expect(found).toBe(registry.commands.length);
   });
 
-  it('is encoded by this build into the very same bytes', () => {
+  it('is encoded to identical bytes by this build', () => {
     for (const entry of entries) {
       const envelope = envelopeOf(entry);
       if (envelope) expect(Buffer.from(encodeEnvelope(envelope)).toString()).toBe(bytesOf(entry)?.toString());
     }
   });
 
-  it('has taken every step that was written for it', () => {
+  it('contains every defined step', () => {
     const held = new Set(entries.map((entry) => envelopeOf(entry)?.requestId));
     expect(goldenSteps.filter(({ name, command }) => command && !held.has(`step ${name}`))).toEqual([]);
   });
 
-  it('would show a changed encoding, a changed rule and a changed row', () => {
+  it('detects a changed encoding, rule or row', () => {
     const at = entries.findIndex((entry) => envelopeOf(entry)?.requestId === 'step user');
     const changed = (change: (entry: GoldenEntry) => Partial<GoldenEntry>) =>
       replayGolden(lines.map((line) => (line === entries[at] ? { ...line, ...change(line as GoldenEntry) } : line)));
@@ -106,6 +106,6 @@ describe('the golden log', () => {
     expect(
       changed(() => ({ outcome: { status: 'rejected', code: 'email-taken', detail: {} } })).differences,
     ).toHaveLength(1);
-    expect(() => changed(renamed('"version":1', '"version":2'))).toThrow('which this build does not know');
+    expect(() => changed(renamed('"version":1', '"version":2'))).toThrow('which this build does not support');
   });
 });

@@ -6,7 +6,7 @@ import type { Outcome } from '../../apps/server/src/consensus/outcome-window';
 import { StateMachine } from '../../apps/server/src/consensus/state-machine';
 import { createRegistry } from '../support/every-feature';
 
-/** One entry as it was written for ever, and what it must do. `data` is base64; null is an entry without a command. */
+/** An immutable log entry and its expected outcome. `data` is base64, or null for an entry without a command. */
 export interface GoldenEntry {
   readonly index: number;
   readonly term: number;
@@ -16,7 +16,7 @@ export interface GoldenEntry {
   readonly duplicate: boolean;
 }
 
-/** Where the state stood after the entries before it. */
+/** The expected state hash after the preceding entries. */
 export interface GoldenHash {
   readonly hashAt: number;
   readonly stateHash: string;
@@ -24,7 +24,7 @@ export interface GoldenHash {
 
 export type GoldenLine = GoldenEntry | GoldenHash;
 
-/** Tests and tools run from the root of the checkout. */
+/** Tests and tools run from the repository root. */
 export const goldenPath = join(process.cwd(), 'test', 'golden', 'commands.jsonl');
 
 export const isEntry = (line: GoldenLine): line is GoldenEntry => 'data' in line;
@@ -46,11 +46,11 @@ export function envelopeOf(entry: GoldenEntry): Envelope | undefined {
 
 export interface GoldenReplay {
   readonly machine: StateMachine;
-  /** Each entry or hash that is no longer what was written down. */
+  /** Describes each outcome or hash that differs from the recorded one. */
   readonly differences: readonly string[];
 }
 
-/** Feeds the log to a machine of this build and compares everything that was written down. */
+/** Applies the log to this build's state machine and compares the results with the recorded ones. */
 export function replayGolden(lines: readonly GoldenLine[]): GoldenReplay {
   const machine = new StateMachine(createRegistry());
   const differences: string[] = [];

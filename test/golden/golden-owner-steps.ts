@@ -22,10 +22,10 @@ const checked = { content: '{}', draft: '2020-12', ...found };
 const schema = (schemaId: string) => ({ schemaId, name: `schema ${schemaId}`, description: null, ...checked });
 const place = { projectId: 'bakery' };
 const anyVersion = { expectedVersion: null, ifMatch: null };
-/** Later than all that it refers to. */
+/** `checkedIndex` is beyond the end of the log, so the validation is never stale. */
 const change = { schemaId: 'bread', ...checked, checkedIndex: 1_000_000, ...anyVersion };
 
-/** The baker administers the bakery, to which the schema `bread` belongs. */
+/** The baker is an admin of the project `bakery`, which owns the schema `bread`. */
 export const schemaOwnerSteps: readonly GoldenStep[] = [
   step('bakery', createProject, project, 'root'),
   step('baker', createUser, baker, 'root'),

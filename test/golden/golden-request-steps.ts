@@ -36,7 +36,7 @@ const raised = (key: string, content: string, expectedVersion: number) => ({
   namesSchema: false,
 });
 
-/** One update of a config in the project. */
+/** Builds a change request that updates one config. */
 const wanted = (requestId: string, item: ReturnType<typeof raised>, more: Partial<WantedRequest> = {}) => ({
   ...{ requestId, title: `The "${requestId}"`, note: 'Because.', publishAt: null, until: null, timeZone: null },
   ...{ authors: [], source: null, items: [{ operation: 'update' as const, ...item }] },
@@ -151,7 +151,7 @@ const times: readonly GoldenStep[] = [
   step('unprotected-update', updateConfig, raised('fee', '2', 4), 'ann'),
 ];
 
-/** `ann` asks, `ben` approves, and `cat` administers. */
+/** `ann` opens change requests, `ben` approves them, and `cat` is the project admin. */
 export const requestSteps: readonly GoldenStep[] = [
   ...[...beginnings, ...approvals, ...closings, ...emergencies, ...times],
 ];

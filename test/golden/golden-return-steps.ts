@@ -17,7 +17,7 @@ import { testWebhook } from '../../apps/server/src/webhooks/commands/test-webhoo
 import type { GoldenStep } from './golden-step';
 import { step } from './golden-step';
 
-/** More than a day after everything before. */
+/** More than a day after all earlier entries. */
 const later = (days: number) => ({ at: Date.UTC(2027, 1, days) });
 
 const schema = (schemaId: string, name: string, references: readonly string[] = []) => ({
@@ -32,7 +32,7 @@ const back = (schemaId: string, references: readonly string[] = []) => {
   return { schemaId, version: 1, schemaUri, references, closure };
 };
 
-/** `lamp` refers to `bulb`. */
+/** `lamp` references `bulb`. */
 export const schemaReturnSteps: readonly GoldenStep[] = [
   step('bulb', createSchema, schema('bulb', 'bulb'), 'root'),
   step('lamp', createSchema, schema('lamp', 'lamp', ['bulb']), 'root'),

@@ -15,7 +15,7 @@ const schema = {
   ...{ draft: '2020-12', schemaUri: null, references: [], closure: [] },
 };
 const place = { projectId: 'vault', name: 'db' };
-/** Later than all that it refers to. */
+/** Beyond the end of the log, so the validation is never stale. */
 const checkedIndex = 1_000_000;
 const put = (version: number, more: object = {}) => ({
   ...{ ...place, version, sealed: `a~value ${version}`, expectedVersion: null, checkedIndex },

@@ -1,13 +1,15 @@
 import type { CommandDefinition, CommandResult } from '../../apps/server/src/consensus/command';
 
-/** One entry of the golden log. Once it is in the log, changing it here changes nothing: add another. */
+/**
+ * Defines one entry of the golden log. Editing a step after it was appended has no effect, so add a new one instead.
+ */
 export interface GoldenStep {
   readonly name: string;
   readonly command: { readonly type: string; readonly version: number } | null;
   readonly payload: object;
   readonly actor?: string | null;
   readonly token?: string;
-  /** By default the name, and one second after the entry before. */
+  /** `commandId` defaults to the name, and `at` to one second after the previous entry. */
   readonly commandId?: string;
   readonly fingerprint?: string;
   readonly at?: number;
@@ -16,7 +18,7 @@ export interface GoldenStep {
 
 type Options = Omit<GoldenStep, 'name' | 'command' | 'payload'>;
 
-/** A step of this name, by the node itself or by the user that `options` names. */
+/** Defines a step. It runs as the system unless `options` names an actor. */
 export function step<Payload extends object, Result extends CommandResult>(
   name: string,
   command: CommandDefinition<Payload, Result>,

@@ -251,7 +251,7 @@ const note = 'The "reason"; \u2028';
 const why = { ...config('why', '1', 2), note };
 const atWhy = { projectId: 'shop', key: 'why', note };
 const whySchema = { ...schema('why', null), note, checkedIndex: 1_000 };
-/** Each is done, and refused when it comes again. */
+/** Each command with a note is applied once and rejected when repeated. */
 const explanations: readonly GoldenStep[] = [
   step('schema-explained', withNote(createSchema), whySchema, 'root'),
   step('schema-explained-taken', withNote(createSchema), whySchema, 'root'),
@@ -288,7 +288,7 @@ const circles: readonly GoldenStep[] = [
   step('schema-circle-taken', createSchemaCircle, inCircle('ring-5', 'ring-2'), 'root'),
 ];
 
-/** In the order of the log. New commands are added at the end, each with what it accepts and what it refuses. */
+/** In log order. Append the steps for a new command at the end, with both an accepted and a rejected case. */
 export const goldenSteps: readonly GoldenStep[] = [
   ...[...people, ...things, ...endings, ...listedEtags, ...clusterSteps, ...resetPasswords, ...heldSchemas],
   ...[...together, ...explanations, ...webhookSteps, ...environmentSteps, ...circles, ...tokenSteps],

@@ -28,7 +28,7 @@ const together = (...projectIds: readonly string[]): ApplyChangeset => ({
 });
 const asProgram = (tokenId: string) => ({ actor: 'root', token: tokenId });
 
-/** What a program may do, what its token keeps it from, and what becomes of a token. */
+/** Covers the permissions, restrictions and lifecycle of API tokens. */
 export const tokenSteps: readonly GoldenStep[] = [
   step('token', createToken, token('ci'), 'root'),
   step('token-taken', createToken, { ...token('other'), name: 'The "ci"' }, 'root'),

@@ -16,14 +16,14 @@ const hashOf = (...rows: readonly VersionedRow[]): string => {
   return state.hash.value;
 };
 
-describe('a build with one more column on configs, projects and users', () => {
-  it('does with the released log what the first release did: the same results, records and hashes', () => {
+describe('a build with an additional column on configs, projects and users', () => {
+  it('replays the golden log with the same outcomes and hashes', () => {
     const { machine, differences } = replayGolden(lines);
     expect(differences).toEqual([]);
     expect(machine.state.of(configs).size).toBeGreaterThan(0);
   });
 
-  it('counts the column where it holds a value, and no more when it is emptied', () => {
+  it('includes the column in the state hash only if it is not null', () => {
     const [config] = replayGolden(lines).machine.state.of(configs).all() as unknown as [VersionedRow];
     const hashes = [config, { ...config, team: null }, { ...config, team: 'a' }, { ...config, team: 'b' }].map((row) =>
       hashOf(row),
@@ -32,7 +32,7 @@ describe('a build with one more column on configs, projects and users', () => {
     expect(new Set(hashes).size).toBe(3);
   });
 
-  it('would be found out if the column were written among the first ones', () => {
+  it('fails the replay if the column is added to firstColumns', () => {
     jest.isolateModules(() => {
       const table = jest.requireActual<typeof ConfigsTable>('../../apps/server/src/configs/configs.table').configs;
       Object.assign(table, { firstColumns: [...(table.firstColumns ?? []), 'team'] });

@@ -9,8 +9,8 @@ import type { GoldenStep } from './golden-step';
 import { goldenSteps } from './golden-steps';
 
 /**
- * `npm run golden`: appends the steps of golden-steps.ts that the log does not hold yet. A line that is there is never
- * written again: if this build no longer does what it says, the build is wrong.
+ * `npm run golden` appends the steps from golden-steps.ts that are not in the log yet. Existing lines are never
+ * rewritten: if this build disagrees with one, the build is wrong.
  */
 const stepMs = 1_000;
 const beganAt = Date.UTC(2026, 0, 1);
@@ -37,15 +37,13 @@ function main(): void {
   const lines = existsSync(goldenPath) ? goldenLines() : [];
   const { machine, differences } = replayGolden(lines);
   if (differences.length > 0) {
-    throw new Error(
-      `this build parts from the log as it was released, so nothing was appended:\n${differences.join('\n')}`,
-    );
+    throw new Error(`this build diverges from the golden log, so nothing was appended:\n${differences.join('\n')}`);
   }
   const held = new Set(lines.filter(isEntry).map((line) => envelopeOf(line)?.requestId ?? 'no command'));
   const missing = goldenSteps.filter(
     ({ name, command }) => !held.has(command === null ? 'no command' : `step ${name}`),
   );
-  if (missing.length === 0) return void process.stdout.write('the golden log holds every step\n');
+  if (missing.length === 0) return void process.stdout.write('the golden log is up to date\n');
   const added: GoldenLine[] = missing.map((step) => entryOf(machine, step));
   added.push({ hashAt: machine.position.index, stateHash: machine.hash });
   if (!existsSync(goldenPath)) writeFileSync(goldenPath, '');

@@ -19,7 +19,7 @@ describe('a deleted project whose node is killed', () => {
     directory.remove();
   });
 
-  /** On the same data each time, with a clock that is ahead by this. */
+  /** Starts a node on the same data directory each time, with its clock ahead by `aheadMs`. */
   async function aNode(aheadMs: number): Promise<{ readonly node: NodeProcess; readonly client: ApiClient }> {
     const variables = { DATABASE_URL: database.url, ADMIN_PASSWORD: adminPassword, CLOCK_AHEAD_MS: String(aheadMs) };
     const clockAhead = join(__dirname, '..', 'support', 'clock-ahead.cjs');
@@ -30,7 +30,7 @@ describe('a deleted project whose node is killed', () => {
     return { node, client };
   }
 
-  it('comes back whole for a day, and then goes for good, whenever the node is killed meanwhile', async () => {
+  it('can be restored for a day and is then purged, even if the node is killed in between', async () => {
     const first = await aNode(0);
     const { id, apiKey } = await first.client.ask<{ id: string; apiKey: string }>('POST', '/v1/projects', {
       name: 'shop',

@@ -58,7 +58,7 @@ function bodyOf({ status, bytes, text }: RawResponse, expectedStatus: number, ma
   return JSON.parse(text);
 }
 
-describe('a node with a heap of 512 MB', () => {
+describe('a node with a 512 MB heap', () => {
   let project: SecretProject;
   let configs: string;
   beforeEach(async () => {
@@ -74,7 +74,7 @@ describe('a node with a heap of 512 MB', () => {
     );
   const longName = 'n'.repeat(100_000);
 
-  it('reports 100 errors with shortened paths for 10,000 unknown secrets below a long name', async () => {
+  it('reports 100 errors with truncated paths for 10,000 unknown secrets under a long field name', async () => {
     const content = `{"${longName}":[${repeated(10_000, () => '{"$secret":"x"}')}]}`;
     await create('any', '1');
     const verdict = bodyOf(await post(`${configs}/any/validate`, `{"content":${content}}`), 200, 100_000);
@@ -86,7 +86,7 @@ describe('a node with a heap of 512 MB', () => {
     });
   });
 
-  it('validates a short content with thousands of errors below a long name', async () => {
+  it('validates a short content with thousands of errors under a long field name', async () => {
     const content = `{"${'/'.repeat(30_000)}":[${repeated(15_000, () => '1')}]}`;
     const { status, text } = await post(`${configs}/strict/validate`, `{"content":${content}}`);
     expect([status, text]).toEqual(
@@ -94,18 +94,18 @@ describe('a node with a heap of 512 MB', () => {
     );
   });
 
-  it('rejects 100,000 inexact numbers below a long name outside of a content', async () => {
+  it('rejects 100,000 inexact numbers under a long field name outside of config content', async () => {
     const body = `{"${longName}":{"list":[${repeated(100_000, () => '1e400')}]}}`;
     expect(bodyOf(await post(configs, body), 422, 100_000).errors.at(-1)).toEqual({ message: 'and 99900 more' });
   });
 
-  it('rejects replacing each of 500,000 numbers by 1,000 digits', async () => {
+  it('rejects replacing each of 500,000 numbers with 1,000 digits', async () => {
     await create('numbers', `[${repeated(500_000, () => '1')}]`);
     const replacement = { find: '1', replace: '2'.repeat(1_000), projectIds: [project.projectId] };
     expect(bodyOf(await post('/v1/replacements', replacement), 413).code).toBe('payload-too-large');
   });
 
-  it('combines 5,000 overrides below a long name in comparisons, lists and promotions, and says so', async () => {
+  it('collapses 5,000 overrides under a long field name in comparisons, lists and promotions', async () => {
     const { projectId, environmentId } = project;
     const content = (value: number) => `{"${'n'.repeat(30_000)}":{${repeated(5_000, (n) => `"${n}":${value}`)}}}`;
     const environment = `/v1/projects/${environmentId}`;
@@ -122,11 +122,11 @@ describe('a node with a heap of 512 MB', () => {
     expect(bodyOf(await get(`${environment}/configs/large`), 200).content).toEqual(combined.value);
   });
 
-  it('counts a list before it checks its items', async () => {
+  it('checks the length of a list before validating its items', async () => {
     const emptyItems = (count: number): string => `[${repeated(count, () => '{}')}]`;
     for (const path of ['/v1/changesets', '/v1/requests']) {
       const many = bodyOf(await post(path, `{"title":"t","items":${emptyItems(50_000)}}`), 413);
-      expect(many.detail).toContain('here are 50000 items');
+      expect(many.detail).toContain('this one has 50000 items');
       const most = bodyOf(await post(path, `{"title":"t","items":${emptyItems(2_700_000)}}`), 413);
       expect(most.errors).toEqual([{ pointer: '/items', message: expect.stringContaining('has 2700000 items') }]);
     }
@@ -141,7 +141,7 @@ describe('a node with a heap of 512 MB', () => {
     expect(bodyOf(promotion, 400).errors.at(-1).message).toBe('validation stopped here; there may be more errors');
   });
 
-  it('counts depth from the content, so that a change of the deepest content can be undone', async () => {
+  it('measures depth from the content, so that a change to maximally nested content can be undone', async () => {
     const nested = (depth: number, value: number): string => `${'['.repeat(depth)}${value}${']'.repeat(depth)}`;
     await create('deep', nested(100, 1));
     const update = `{"expectedVersion":1,"content":${nested(100, 2)}}`;
@@ -173,11 +173,11 @@ describe('a node with a heap of 512 MB', () => {
     const result = bodyOf(await importing('dryRun=true', count, name, '{}'), 200, maxResponseBytes + count * 1_000);
     expect(result.changesets[0].items[0].errors).toHaveLength(100);
     expect(result.changesets.at(-1).items.at(-1).errors).toEqual([
-      { pointer: '/configs/c999', message: expect.stringContaining('do not fit into this response') },
+      { pointer: '/configs/c999', message: expect.stringContaining('do not fit in this response') },
     ]);
   });
 
-  it('lists 100 of the configs that a schema change would break, and says that there are more', async () => {
+  it('lists 100 of the configs that a schema change would break and sets hasMoreBreaks', async () => {
     bodyOf(await importing('', 101, project.schemaName, '1'), 200);
     const impact = bodyOf(await post(`/v1/schemas/${project.schemaId}/impact`, { content: { type: 'string' } }), 200);
     expect(impact).toMatchObject({ breaks: { length: 100 }, hasMoreBreaks: true });
@@ -197,7 +197,7 @@ describe('a node with a heap of 512 MB', () => {
     }
   });
 
-  it('shortens long paths in search results and in the activity feed', async () => {
+  it('truncates long paths in search results and in the activity feed', async () => {
     const content = (value: string) => `{"${longName}":{"list":[${repeated(100_000, () => '0')}],"a":"${value}"}}`;
     await create('large', content('old'));
     await client.ok('PUT', `${configs}/large`, `{"expectedVersion":1,"content":${content('needle')}}`);
@@ -222,9 +222,9 @@ describe('a node with a heap of 512 MB', () => {
 
 describe('every operation, with inputs and stored state that are large in two dimensions', () => {
   const operations = new Map(allOperations().map((operation) => [operation.operationId, operation]));
-  /** These are streamed, and are as long as the data that they return. */
+  /** These responses are streamed and have no size limit. */
   const unlimited = /^(?:takeBackup|read(?:Snapshot|ConfigOrSnapshot)|watch\w+)$/;
-  /** Two versions of a stored content and a schema, with the most indentation that an export adds. */
+  /** Two versions of a stored content and a schema, with the maximum indentation that an export adds. */
   const maxExportBytes = 16 * mebibyte;
   const maxProblemBytes = 256 * 1024;
 
@@ -255,7 +255,7 @@ describe('every operation, with inputs and stored state that are large in two di
     ];
   }
 
-  /** One oversized body for each operation that takes a body, and an oversized query for each read. */
+  /** Builds an oversized body for an operation that takes one, or an oversized query for a read. */
   function floodOf({ method, members, query }: Operation, state: LargeState, choice: number): LargeInput {
     const floods = floodsOf(members, state);
     if (method !== 'get')
@@ -267,7 +267,7 @@ describe('every operation, with inputs and stored state that are large in two di
   const shapeCount = Object.keys(contentShapes).length;
   const dimensions = fc.record({
     nameLength: fc.constantFrom(240, 3_000, 30_000, 300_000),
-    // Contents of the full size take minutes, so only the nightly run has them.
+    // Full-size contents take minutes, so only the nightly run uses them.
     fill: fc.constantFrom(0.02, ...(isNightly ? [0.1, 0.3, 1] : [])),
   });
 
@@ -281,11 +281,11 @@ describe('every operation, with inputs and stored state that are large in two di
         async ([size, choice]) => {
           const state = await createLargeState(client, shape, size);
           const faults: string[] = [];
-          // Oversized inputs hardly depend on the stored state, so in CI the shapes share the operations among them.
+          // Oversized inputs barely depend on the stored state, so in CI the operations are divided among the shapes.
           for (const [offset, operation] of [...operations.values()].entries())
             if (isNightly || offset % shapeCount === place)
               faults.push(...(await faultsOf(operation, state, floodOf(operation, state, choice + offset))));
-          // A generated request that finds nothing would test nothing.
+          // 401 and 404 also count as failures here, because such a request would not exercise anything.
           for (const [operationId, generate] of Object.entries(largeRequests))
             for (const input of generate(state))
               faults.push(...(await faultsOf(operations.get(operationId)!, state, input, [401, 404, 500])));

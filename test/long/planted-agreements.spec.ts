@@ -6,13 +6,13 @@ const root = join(__dirname, '..', '..');
 const program = ['--no-warnings', 'test/properties/planted-agreements.cjs'];
 
 interface Line {
-  /** Of the bug that was planted; null without one. */
+  /** The name of the mutant, or null for the unmodified code. */
   readonly name: string | null;
   readonly fault?: string;
 }
 
-describe('the protection of a project', () => {
-  it('has no way around it, and each that is planted is found by random commands', async () => {
+describe('project protection', () => {
+  it('cannot be bypassed, and random commands detect every mutant', async () => {
     const { stdout } = await promisify(execFile)(process.execPath, program, { cwd: root });
     const lines = stdout
       .trim()

@@ -25,33 +25,33 @@ interface TestGroup {
 }
 
 /**
- * Every answer that differs from the suite, with the reason: the beginning of "draft file | group | test". Editions of
- * the suite differ; those that only newer ones ask for are listed too.
+ * Known deviations from the suite, matched against "draft file | group | test". Some apply only to newer editions of
+ * the suite.
  */
 const deviations: readonly { readonly test: RegExp; readonly reason: string }[] = [
   {
     test: /^2020-12 format\.json \| .* \| invalid .* is only an annotation by default$/,
-    reason: 'formats are asserted in every draft, which the specification leaves to the validator',
+    reason: 'formats are asserted in every draft, which the specification allows',
   },
   {
     test: /^20\d\d-\d\d (vocabulary|optional\/format-assertion)\.json \| /,
-    reason: 'meta-schemas of one’s own are not accepted: $schema names one of the five drafts',
+    reason: 'custom meta-schemas are not supported: $schema must name one of the five drafts',
   },
   {
     test: /^draft-04 optional\/zeroTerminatedFloats\.json \| /,
-    reason: '1.0 is 1 wherever JSON is read by JavaScript; the later drafts ask for this',
+    reason: 'JavaScript does not distinguish 1.0 from 1, and later drafts require this behavior',
   },
   {
     test: /^draft-07 optional\/content\.json \| /,
-    reason: 'contentEncoding and contentMediaType describe, as from 2019-09 on; they do not assert',
+    reason: 'contentEncoding and contentMediaType are annotations only, as in 2019-09 and later',
   },
   {
     test: /optional\/format\/iri\.json \| validation of IRIs \| an IPvFuture host with an uppercase version letter is valid$/,
-    reason: 'the library knows the version letter in lower case only',
+    reason: 'the library accepts only a lowercase version letter',
   },
 ];
 
-/** The suite names the draft by folder, a stored schema by $schema. */
+/** The suite selects the draft by folder, but a stored schema selects it with `$schema`. */
 function inDraft(schema: JsonValue, draft: Draft): JsonValue {
   const $schema = `${dialectOf(draft).uri}#`;
   if (typeof schema === 'boolean') return draft === '2020-12' ? schema : { $schema, allOf: [schema] };
@@ -83,7 +83,7 @@ describeUnless(installedByGate(withoutSuite), 'the official JSON Schema test sui
   const validator = new SchemaValidator({ compileLimitMs: 10_000, checkLimitMs: 10_000, wallLimitMs: 60_000 });
   afterAll(() => validator.close());
 
-  it.each(drafts)('%s: every answer is right but for the listed ones', async (draft) => {
+  it.each(drafts)('passes all %s tests except the known deviations', async (draft) => {
     const remotes = remotesOf(draft);
     const wrong: string[] = [];
     const deviating = new Map<string, number>();
@@ -111,40 +111,37 @@ describeUnless(installedByGate(withoutSuite), 'the official JSON Schema test sui
       }
     }
     const listed = [...deviating].map(([reason, count]) => `  ${count} deviate: ${reason}`);
-    console.log([`${draft}: ${answers} answers`, ...listed].join('\n'));
+    console.log([`${draft}: ${answers} tests`, ...listed].join('\n'));
     expect(wrong).toEqual([]);
     expect(answers).toBeGreaterThan(800);
   });
 
-  it.each(drafts)(
-    '%s: the conformant engine agrees, down to the messages, wherever the fast one is chosen',
-    async (draft) => {
-      const stored = [...(remotesOf(draft) as Map<string, SchemaSource>).values()];
-      const different: string[] = [];
-      let compared = 0;
-      for (const { file, group } of groupsOf(draft)) {
-        const linked = linkOrSkip(inDraft(group.schema, draft), stored);
-        if (linked?.engine !== 'ajv') continue;
-        const fast = compileWithAjv(linked.resources);
-        const conformant = await compileWithHyperjump(linked.resources);
-        for (const { data, description } of group.tests) {
-          compared++;
-          const read = readForEngine(canonicalText(data));
-          const one = fast(read, 1000);
-          const other = conformant(read, 1000);
-          // Of the alternatives of oneOf ajv does not tell which failed when more than one matched.
-          const isTold = !JSON.stringify(group.schema).includes('"oneOf"');
-          const agree = one.valid === other.valid && (!isTold || errorsOf(one) === errorsOf(other));
-          if (!agree) different.push(`${file} | ${group.description} | ${description}`);
-        }
+  it.each(drafts)('gives the same results and messages with Hyperjump wherever Ajv is chosen for %s', async (draft) => {
+    const stored = [...(remotesOf(draft) as Map<string, SchemaSource>).values()];
+    const different: string[] = [];
+    let compared = 0;
+    for (const { file, group } of groupsOf(draft)) {
+      const linked = linkOrSkip(inDraft(group.schema, draft), stored);
+      if (linked?.engine !== 'ajv') continue;
+      const fast = compileWithAjv(linked.resources);
+      const conformant = await compileWithHyperjump(linked.resources);
+      for (const { data, description } of group.tests) {
+        compared++;
+        const read = readForEngine(canonicalText(data));
+        const one = fast(read, 1000);
+        const other = conformant(read, 1000);
+        // Ajv does not report which `oneOf` alternatives failed if more than one matched.
+        const isTold = !JSON.stringify(group.schema).includes('"oneOf"');
+        const agree = one.valid === other.valid && (!isTold || errorsOf(one) === errorsOf(other));
+        if (!agree) different.push(`${file} | ${group.description} | ${description}`);
       }
-      expect(different).toEqual([]);
-      expect(compared).toBeGreaterThan(500);
-    },
-  );
+    }
+    expect(different).toEqual([]);
+    expect(compared).toBeGreaterThan(500);
+  });
 });
 
-/** Schemas that are refused are the first test's matter. */
+/** Rejected schemas are covered by the first test. */
 function linkOrSkip(schema: JsonValue, sources: readonly SchemaSource[]) {
   try {
     return linkSchema({ text: canonicalText(schema), sources, isTrusted: false });

@@ -20,7 +20,7 @@ async function codeOf(promise: Promise<unknown>): Promise<string> {
   );
 }
 
-/** How often the event loop turned while the promise was pending: a blocked loop does not turn at all. */
+/** Counts event loop iterations while the promise is pending. A blocked loop has none. */
 async function turnsWhile(promise: Promise<unknown>): Promise<number> {
   let turns = 0;
   let isPending = true;
@@ -33,7 +33,7 @@ async function turnsWhile(promise: Promise<unknown>): Promise<number> {
   return turns;
 }
 
-/** Doubles at each level: a few lines of schema, 2^40 evaluations. */
+/** Doubles the work at each level, so a few lines of schema need 2^40 evaluations. */
 function doubling(levels: number): JsonValue {
   const $defs: Record<string, JsonValue> = { d0: { type: 'integer' } };
   for (let level = 1; level <= levels; level++) {
@@ -43,7 +43,7 @@ function doubling(levels: number): JsonValue {
   return { $defs, $ref: `#/$defs/d${levels}` };
 }
 
-/** How many are judged at once depends on the time that it takes. */
+/** Validates all contents. The size of each batch depends on how long it takes. */
 async function judgeAll(
   validator: SchemaValidator,
   schema: SchemaBundle,
@@ -55,30 +55,34 @@ async function judgeAll(
   return verdicts;
 }
 
-describe('containment', () => {
+describe('containment of hostile schemas', () => {
   const validator = new SchemaValidator({ checkLimitMs: 200, wallLimitMs: 60_000 });
   afterAll(() => validator.close());
 
   it.each<[string, JsonValue, JsonValue]>([
-    ['a pattern that needs exponential time', hostilePattern, victim],
-    ['such a pattern for member names', { patternProperties: { '^(a+)+$': { type: 'integer' } } }, { [victim]: 1 }],
-    ['such a pattern under the conformant engine', { ...hostilePattern, unevaluatedItems: false }, victim],
+    ['an exponential-time pattern', hostilePattern, victim],
+    [
+      'an exponential-time pattern for field names',
+      { patternProperties: { '^(a+)+$': { type: 'integer' } } },
+      { [victim]: 1 },
+    ],
+    ['an exponential-time pattern under Hyperjump', { ...hostilePattern, unevaluatedItems: false }, victim],
     ['references that double at each level', doubling(40), 1],
-    ['a number whose exponent has very many digits', { multipleOf: 7 }, new KeptNumber(`1e${'9'.repeat(400_000)}`)],
-  ])('cuts off %s while the event loop keeps turning', async (_what, schema, content) => {
+    ['a number with a huge exponent', { multipleOf: 7 }, new KeptNumber(`1e${'9'.repeat(400_000)}`)],
+  ])('aborts %s without blocking the event loop', async (_what, schema, content) => {
     const checking = validator.validate(bundle(schema), content);
     expect(await turnsWhile(checking)).toBeGreaterThan(50);
     expect(await codeOf(checking)).toBe('validation-cut-off');
   });
 
-  it('answers for the very schema that was cut off when the content is harmless', async () => {
+  it('still validates harmless content against a schema that was aborted before', async () => {
     const schema = bundle(hostilePattern);
     expect(await codeOf(validator.validate(schema, victim))).toBe('validation-cut-off');
     expect(await validator.validate(schema, 'aaa')).toEqual({ valid: true, errors: [] });
     expect((await validator.validate(schema, 'b')).valid).toBe(false);
   });
 
-  it('answers for everyone who waited behind a job that is cut off', async () => {
+  it('completes the jobs queued behind an aborted one', async () => {
     const single = new SchemaValidator({ checkLimitMs: 200, wallLimitMs: 60_000, workers: 1 });
     const hostile = codeOf(single.validate(bundle(hostilePattern), victim));
     const others = Array.from({ length: 20 }, (_, index) =>
@@ -89,7 +93,7 @@ describe('containment', () => {
     await single.close();
   });
 
-  it('leaves a thread to the others when many jobs of one schema are cut off', async () => {
+  it('keeps a worker free for other schemas while many jobs of one schema are aborted', async () => {
     const schema = bundle(hostilePattern);
     expect(await codeOf(validator.validate(schema, victim))).toBe('validation-cut-off');
     const order: string[] = [];
@@ -98,11 +102,11 @@ describe('containment', () => {
     );
     const other = validator.validate(bundle({ pattern: '^x$' }), 'x').then(() => order.push('other'));
     await Promise.all([...hostile, other]);
-    // They take their turns on one thread; on the other this one is answered while some still wait for theirs.
+    // The hostile jobs queue on one worker, so the other job finishes on the second worker before they all do.
     expect(order.indexOf('other')).toBeLessThan(order.length - 1);
   });
 
-  it('cuts off a schema that asks for too much memory', async () => {
+  it('aborts a schema that uses too much memory', async () => {
     const small = new SchemaValidator({ compileLimitMs: 60_000, wallLimitMs: 60_000, maxHeapMb: 24 });
     const properties = Object.fromEntries(
       Array.from({ length: 60_000 }, (_, index) => [`p${index}`, { pattern: `^x${index}`, minLength: index }]),
@@ -112,7 +116,7 @@ describe('containment', () => {
     await small.close();
   });
 
-  it('refuses a schema that takes too long to compile, saying why', async () => {
+  it('rejects a schema that takes too long to compile and reports why', async () => {
     const impatient = new SchemaValidator({ compileLimitMs: 20 });
     const properties = Object.fromEntries(
       Array.from({ length: 20_000 }, (_, index) => [`p${index}`, { type: 'object', required: ['a', 'b'] }]),
@@ -120,25 +124,25 @@ describe('containment', () => {
     const error = await impatient.inspect({ properties }, new Map()).catch((reason: unknown) => reason);
     expect(error).toMatchObject({
       code: 'schema-invalid',
-      detail: { detail: 'Compiling the schema was cut off: it needed more than 20 ms of computing.' },
+      detail: { detail: 'Schema compilation was aborted: it exceeded 20 ms of CPU time.' },
     });
     await impatient.close();
   });
 
-  it('counts what a check computes, not how long it takes on a busy machine', async () => {
+  it('reports overload instead of blaming the content if only the wall-clock limit is exceeded', async () => {
     const thirsty = new SchemaValidator({ checkLimitMs: 60_000, wallLimitMs: 1000, workers: 1 });
-    // The limit of computing is far away: all that is over is the time of day.
+    // The CPU time limit is far from reached; only the wall-clock limit is exceeded.
     const error = await thirsty.validate(bundle(hostilePattern), victim).catch((reason: unknown) => reason);
     expect(error).toMatchObject({ code: 'overloaded', detail: { retryAfterSeconds: 1 } });
     let code = 'overloaded';
-    // On a busy machine a harmless one may be late, too.
+    // On a busy machine, even a harmless job can exceed the wall-clock limit.
     for (let tries = 0; tries < 20 && code === 'overloaded'; tries++)
       code = await codeOf(thirsty.validate(bundle({ pattern: '^x$' }), 'x'));
     expect(code).toBe('answered');
     await thirsty.close();
   });
 
-  it('answers for recursive schemas and content as deep as the service takes it', async () => {
+  it('validates recursive schemas at the maximum content depth', async () => {
     let content: JsonValue = 1;
     for (let level = 0; level < 1000; level++) content = [content];
     for (const more of [{}, { unevaluatedProperties: false }] as Record<string, JsonValue>[]) {
@@ -147,7 +151,7 @@ describe('containment', () => {
     }
   });
 
-  it('cuts many off for the sake of one, and answers for them without it', async () => {
+  it('aborts a batch because of one hostile content and validates it without that content', async () => {
     const schema = bundle(hostilePattern);
     const harmless = Array.from({ length: 20 }, (_, place) => JSON.stringify(place % 2 ? 'aaa' : 'b'));
     const checking = judgeAll(validator, schema, [...harmless, JSON.stringify(victim), '"a"']);
@@ -156,7 +160,7 @@ describe('containment', () => {
     expect(verdicts.map(({ valid }) => valid)).toEqual(harmless.map((_, place) => place % 2 === 1));
   });
 
-  it('answers for those before a content that nests too deeply, and then for that one', async () => {
+  it('returns the results before a too deeply nested content, then fails on that content', async () => {
     const schema = bundle({ anyOf: [{ type: 'integer' }, { type: 'array', items: { $ref: '#' } }] });
     const deep = `${'['.repeat(200_000)}1${']'.repeat(200_000)}`;
     const contents = ['1', '[[2]]', deep, '3'];
@@ -168,8 +172,8 @@ describe('containment', () => {
     await patient.close();
   });
 
-  it('judges many for as long as a thread may be kept, and goes on from there', async () => {
-    // Each takes a good part of a millisecond.
+  it('splits a slow batch by its time budget and continues with the rest', async () => {
+    // Each content takes almost a millisecond.
     const contents = Array.from({ length: 1000 }, () => JSON.stringify(`${'a'.repeat(16)}!`));
     const patient = new SchemaValidator({ checkLimitMs: 30_000, wallLimitMs: 60_000 });
     const validateMany = jest.spyOn(patient, 'validateMany');
@@ -179,7 +183,7 @@ describe('containment', () => {
     expect([verdicts.length, verdicts.some(({ valid }) => valid)]).toEqual([1000, false]);
   });
 
-  it('refuses more than may wait, and takes more again afterwards', async () => {
+  it('rejects jobs when the queue is full and accepts them again afterwards', async () => {
     const narrow = new SchemaValidator({ checkLimitMs: 200, wallLimitMs: 60_000, workers: 1, maxWaiting: 2 });
     const schema = bundle({ pattern: '^x$' });
     const codes = await Promise.all(Array.from({ length: 6 }, () => codeOf(narrow.validate(schema, 'x'))));
@@ -189,7 +193,7 @@ describe('containment', () => {
     await narrow.close();
   });
 
-  it('rejects what is under way when it is closed, and whatever comes after', async () => {
+  it('rejects pending and new jobs after it is closed', async () => {
     const closing = new SchemaValidator({ workers: 1 });
     const pending = [
       codeOf(closing.validate(bundle(hostilePattern), victim)),

@@ -115,7 +115,7 @@ function schemaIn(draft: Draft): fc.Arbitrary<JsonValue> {
   );
 }
 
-/** All keywords at once contradict one another; a few at a time say more. */
+/** Picks a few keywords, because all of them together would contradict each other and reject everything. */
 function pick(all: Record<string, JsonValue>, first: number, size: number): JsonValue {
   const keys = Object.keys(all);
   return Object.fromEntries(
@@ -126,8 +126,8 @@ function pick(all: Record<string, JsonValue>, first: number, size: number): Json
   );
 }
 
-describe('the two engines', () => {
-  it.each(drafts)('%s: agree on any schema that the fast one is chosen for', async (draft) => {
+describe('Ajv and Hyperjump', () => {
+  it.each(drafts)('agree on any %s schema for which Ajv is chosen', async (draft) => {
     let compared = 0;
     let accepted = 0;
     await fc.assert(

@@ -21,7 +21,7 @@ import { makes } from './attempt';
 import type { Surroundings } from './surroundings';
 import { text } from './texts';
 
-/** Few, so that people are in groups that have roles. */
+/** Only a few groups, so that users are often in one that has a role. */
 const groups = ['operators', 'shop/developers', '/Shop "Ω"'];
 const aGroup = (a: Surroundings): string => (a.pick.chance(0.9) ? a.pick.of(groups) : text(a.pick, 'group'));
 const provided = (a: Surroundings) => ({
@@ -32,7 +32,7 @@ const login = (a: Surroundings) => ({
   ...{ familyId: a.mint('family'), tokenHash: a.mint('token'), ttlMs: a.pick.below(20_000) },
 });
 
-/** An account that was here, or another one. */
+/** Picks an existing account or a new one. */
 function anAccount(a: Surroundings): { readonly issuer: string; readonly subject: string } {
   const held = [...a.state.withDeleted(accountRows).all()];
   if (held.length === 0 || a.pick.chance(0.4))
@@ -41,7 +41,7 @@ function anAccount(a: Surroundings): { readonly issuer: string; readonly subject
   return { issuer, subject };
 }
 
-/** What the provider was asked about, mostly as it is now. */
+/** Picks a provider session, usually with its current `askedAt`. */
 function aSession(a: Surroundings): { readonly userId: string; readonly askedAt: string } {
   const held = [...a.state.of(providerSessions).all()];
   if (held.length === 0 || a.pick.chance(0.1)) return { userId: a.userId(), askedAt: new Date(a.atMs).toISOString() };
@@ -56,7 +56,7 @@ function aGroupRole(a: Surroundings): { readonly projectId: string; readonly gro
   return { projectId, group };
 }
 
-/** Mostly what is allowed, with the answer that belongs to it. */
+/** Picks a login grant, usually an existing one with its matching answer. */
 function aGrant(a: Surroundings): { readonly code: string; readonly answerHash: string | null } {
   const held = [...a.state.of(loginGrants).all()];
   if (held.length === 0 || a.pick.chance(0.1)) return { code: a.mint('code'), answerHash: null };
@@ -100,5 +100,5 @@ export const accounts: readonly Maker[] = [
   ...ends,
 ];
 
-/** What has to be there before they can be accepted soon ends by itself. */
+/** Weighted higher, because the rows that these commands need are short-lived. */
 export const frequentAccounts: readonly Maker[] = [...ends, ...ends];

@@ -7,18 +7,18 @@ import type { Reason } from './agreed-changes';
 import { AgreedChanges } from './agreed-changes';
 import { protectedRuns } from './protected-runs';
 
-/** The runs mean something only when configs changed for each of them. */
+/** Returns the reasons that never occurred. A run is meaningful only if it exercised all of them. */
 const missing = (reasons: Readonly<Record<Reason, number>>): readonly string[] =>
   Object.entries(reasons).flatMap(([reason, count]) => (count === 0 ? [reason] : []));
 
 describe('the configs of a protected project', () => {
-  it('change only by an approved request, an undo, an emergency, or at the end of a value', async () => {
+  it('change only through an approved change request, an undo, an emergency or an expiry', async () => {
     const { seed = Date.now() } = fc.readConfigureGlobal() ?? {};
     const { reasons, fault } = await protectedRuns(cases(40), seed);
     expect({ fault, missing: missing(reasons) }).toEqual({ fault: undefined, missing: [] });
   });
 
-  it('did so in the golden log', () => {
+  it('follow the same rule in the golden log', () => {
     const machine = new StateMachine(createRegistry());
     const entries = goldenLines()
       .filter(isEntry)

@@ -4,7 +4,7 @@ import { decodeEnvelope } from '../../apps/server/src/consensus/envelope';
 import type { Applied } from '../../apps/server/src/consensus/state-machine';
 import type { RowChange } from '../../apps/server/src/consensus/state/transaction';
 
-/** Why a config of a protected project may have changed. */
+/** The legitimate reasons for a change to a protected project. */
 export type Reason = 'approved' | 'undone' | 'urgent' | 'ended';
 
 type Row = Readonly<Record<string, unknown>>;
@@ -15,7 +15,7 @@ interface Command extends Omit<Envelope, 'payload'> {
 }
 
 interface Request {
-  /** What it changes, and with the times all that an approval is for. */
+  /** `content` covers the changes. `approvalScope` adds the times, and is what an approval applies to. */
   content: string;
   whole: string;
   items: readonly Item[];
@@ -29,7 +29,7 @@ interface Request {
   readonly approvals: { readonly by: string | null; readonly whole: string | undefined }[];
 }
 
-/** The last change of a config; `undoableSince` only if a request or an emergency made it. */
+/** The last change of a config. It can be undone only if a change request or an emergency made it. */
 interface Last {
   readonly replaced: string;
   readonly undoableSince: number;
@@ -40,7 +40,7 @@ const keyed = (...values: readonly unknown[]): string => values.join('\u0000');
 const ranks = ['viewer', 'editor', 'admin'];
 const valueOf = (row: Row | undefined): string => (row ? json([row['schemaId'], row['content']]) : 'none');
 const momentOf = (text: unknown): number | null => (typeof text === 'string' ? Date.parse(text) : null);
-/** Whether people will see that there was an emergency. */
+/** Returns whether the changes include a record of an emergency. */
 const isListed = (changes: readonly RowChange[]): boolean =>
   changes.some(
     ({ table, after }) =>
@@ -56,21 +56,21 @@ const contentOf = ({ title, note, items = [] }: Command['payload']): string =>
   ]);
 
 /**
- * Follows the commands as they are applied, and finds each change of a protected project that nobody agreed to. It knows
- * who holds which role from the rows alone, and has rules of its own: it shares none with the code that it watches.
+ * Follows the applied commands and reports every unauthorized change to a protected project. It is an independent
+ * oracle: it derives roles from the rows alone and shares no rules with the code under test.
  */
 export class AgreedChanges {
-  /** How often a protected config changed for each reason. */
+  /** The number of changes to protected configs, by reason. */
   readonly reasons: Record<Reason, number> = { approved: 0, undone: 0, urgent: 0, ended: 0 };
   readonly faults: string[] = [];
   readonly #rows = new Map<string, Map<string, Row>>();
   readonly #requests = new Map<string, Request>();
-  /** What the hash of a request stood for. */
+  /** Maps each change request hash to the approval scope that it stood for. */
   readonly #meanings = new Map<string, string>();
   readonly #last = new Map<string, Last>();
   #seen = 0;
 
-  /** Looks at what was applied since the last time. */
+  /** Checks the entries that were applied since the last call. */
   follow(log: readonly Pick<CommittedEntry, 'at' | 'data'>[], applied: readonly Applied[]): readonly string[] {
     for (; this.#seen < applied.length; this.#seen++) {
       const [entry, result] = [log[this.#seen], applied[this.#seen]];
@@ -104,7 +104,7 @@ export class AgreedChanges {
     }
   }
 
-  /** For changesets that carry their reason. Any other text than a reason says what is wrong. */
+  /** Classifies a changeset that is authorized as a whole. Any result other than a `Reason` describes a violation. */
   #whyAllMay(command: Command, guarded: readonly RowChange[], changes: readonly RowChange[]): string | undefined {
     const { type, version, payload } = command;
     if (type !== 'changeset.apply') return undefined;
@@ -114,7 +114,7 @@ export class AgreedChanges {
   }
 
   #whyThisMay(command: Command, change: RowChange, changes: readonly RowChange[]): string {
-    // What could be undone is no emergency, and is not listed as one.
+    // An emergency that qualifies as an undo is not recorded as an emergency.
     if (command.payload['emergency'] !== undefined && isListed(changes))
       return this.#whyUrgent(command, [change], changes);
     const last = this.#last.get(change.key);
@@ -122,44 +122,47 @@ export class AgreedChanges {
     const isInTime = last !== undefined && last.undoableSince + hours * 3_600_000 > command.at;
     if (isInTime && last.replaced === valueOf(change.after as Row)) return 'undone';
     return command.payload['emergency'] === undefined
-      ? 'nobody agreed to it'
+      ? 'the change was not authorized'
       : this.#whyUrgent(command, [change], changes);
   }
 
   #whyPublished({ payload, at }: Command): string {
     const request = this.#requests.get(String(payload['changesetId']));
-    if (!request) return 'there is no such request';
+    if (!request) return 'the change request does not exist';
     const { items, createdBy, tokenId, publishAt, until, whole } = request;
-    if (request.stage !== 'waiting' || request.isRejected) return 'the request was closed';
-    if (contentOf(payload) !== request.content) return 'it is not what the request says';
-    if ((publishAt ?? 0) > at || (until ?? Infinity) <= at) return 'it was not the time';
-    if (!this.#mayMake(createdBy, items)) return 'its author may not do that any more';
-    if (tokenId !== null && !this.#rows.get('tokens')?.has(tokenId)) return 'its token is gone';
+    if (request.stage !== 'waiting' || request.isRejected) return 'the change request was closed';
+    if (contentOf(payload) !== request.content) return 'the changes differ from the change request';
+    if ((publishAt ?? 0) > at || (until ?? Infinity) <= at) return 'it was published outside its schedule';
+    if (!this.#mayMake(createdBy, items)) return 'its author no longer has the required roles';
+    if (tokenId !== null && !this.#rows.get('tokens')?.has(tokenId)) return 'its API token was revoked';
     const approvers = new Set(
       request.approvals
         .filter((approval) => approval.whole === whole && !request.authors.has(approval.by))
         .flatMap(({ by }) => (this.#mayMake(by, items) ? [by] : [])),
     );
     const needed = Math.max(...items.map((item) => Number(this.#find('protections', item)?.['approvals'] ?? 0)));
-    return approvers.size >= needed ? 'approved' : `only ${approvers.size} of ${needed} agreed`;
+    return approvers.size >= needed ? 'approved' : `it had only ${approvers.size} of ${needed} approvals`;
   }
 
   #whyEnded({ payload, at }: Command, guarded: readonly RowChange[]): string {
     const request = this.#requests.get(String(payload['ends']));
-    if (request?.stage !== 'published' || request.until === null || request.until > at) return 'no end had come';
+    if (request?.stage !== 'published' || request.until === null || request.until > at)
+      return 'the change had not expired';
     const changed = new Set(request.items.map(({ projectId, key }) => keyed(projectId, key)));
-    return guarded.every(({ key }) => changed.has(key)) ? 'ended' : 'the request had not changed it';
+    return guarded.every(({ key }) => changed.has(key))
+      ? 'ended'
+      : 'the expired change request did not include this config';
   }
 
   #whyUrgent({ actor, token, payload }: Command, guarded: readonly RowChange[], changes: readonly RowChange[]): string {
-    if (token !== undefined) return 'a program had an emergency';
-    if (!isListed(changes) || !payload['emergency']) return 'nobody would see the emergency';
+    if (token !== undefined) return 'an API token made an emergency change';
+    if (!isListed(changes) || !payload['emergency']) return 'the emergency was not recorded';
     const may = guarded.every(({ before, after }) => {
       const row = (after ?? before) as Row;
       const role = String(this.#find('protections', row)?.['emergency']);
       return role !== 'nobody' && this.#holds(actor, String(row['projectId']), role);
     });
-    return may ? 'urgent' : 'an emergency of somebody who may have none';
+    return may ? 'urgent' : 'the actor may not make emergency changes';
   }
 
   #remember({ at }: Command, { key, before }: RowChange, reason: string): void {
@@ -194,7 +197,8 @@ export class AgreedChanges {
       table.name === 'change_requests' && after ? [after as Row] : [],
     );
     const hash = String(rows.find((row) => row['id'] === id)?.['hash']);
-    if ((this.#meanings.get(hash) ?? whole) !== whole) this.faults.push(`request ${id}: one hash for two contents`);
+    if ((this.#meanings.get(hash) ?? whole) !== whole)
+      this.faults.push(`change request ${id}: two contents have the same hash`);
     this.#meanings.set(hash, whole);
   }
 

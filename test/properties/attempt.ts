@@ -1,12 +1,12 @@
 import type { CommandDefinition, CommandResult } from '../../apps/server/src/consensus/command';
 import type { Surroundings } from './surroundings';
 
-/** A command with a payload as a service would make it, or as one would that looked too early. */
+/** A command and payload as a service would propose them, possibly based on stale state. */
 export interface Proposal {
   readonly command: CommandDefinition;
   readonly payload: object;
   readonly isSystem?: boolean;
-  /** Who proposes it, where that is not left to chance. */
+  /** The proposer. Chosen at random if omitted. */
   readonly actor?: string;
 }
 

@@ -90,7 +90,7 @@ const leavers: readonly Maker[] = [
   makes(restoreUser, (a) => ({ userId: a.deletedId('users'), ...a.maybe('email', () => text(a.pick, 'mail')) })),
 ];
 
-/** Half as often each, because there are two: configs need projects that last. */
+/** Both deletion commands miss half of the time, because configs need projects that survive for a while. */
 const deletion = (a: Surroundings) => ({
   ...{ projectId: a.pick.chance(0.5) ? a.projectId() : 'nothing', ifMatch: a.ifMatch('projects') },
 });
@@ -139,7 +139,7 @@ const schemaDeletion = (a: Surroundings) => {
   return { schemaId, ...a.schemaPrecondition(schemaId) };
 };
 
-/** Each with a note too. */
+/** These are also generated with a note. */
 const schemas: readonly Maker[] = [
   makes(createSchema, (a) => ({
     ...{ schemaId: a.mint('schema'), ...a.schemaNames(), ...a.inspected() },
@@ -184,7 +184,7 @@ const configs: readonly Maker[] = [
   }),
 ];
 
-/** Of different configs, as the edge sees to it; some looked at too early. */
+/** Items refer to distinct configs, as the API guarantees. Some are based on stale state. */
 const changesets: readonly Maker[] = [applyEachItem, applyChangeset].map((command) =>
   makes(command, (a) => {
     const places = Array.from({ length: 1 + a.pick.below(4) }, () => a.configPlace());
@@ -226,14 +226,14 @@ const circles: readonly Maker[] = [
 
 const holds: readonly Maker[] = [makes(holdSchema, (a) => ({ schemaId: a.schemaId(), forMs: a.pick.of([0, 5_000]) }))];
 
-/** The same commands with a note. */
+/** Derives generators for the same commands with a note. */
 const explanationsOf = (makers: readonly Maker[]): readonly Maker[] =>
   makers.map((make) => (around) => {
     const { command, payload } = make(around);
     return { command: withNote(command), payload: { ...payload, ...explanation(around) } };
   });
 
-/** One for every command there is. */
+/** One generator for every command. */
 export const makers: readonly Maker[] = [
   ...[
     ...people,
@@ -254,7 +254,7 @@ export const makers: readonly Maker[] = [
   ...[...removals, ...changesets, ...explanationsOf(schemas), ...explanationsOf(configs)],
 ];
 
-/** As often as a run needs them: configs stand on projects and schemas, and their history is what is watched most. */
+/** Weighted by need: configs depend on projects and schemas, and their history gets the most checks. */
 export const weightedMakers: readonly Maker[] = [
   ...makers,
   ...makers,
@@ -282,7 +282,7 @@ export const weightedMakers: readonly Maker[] = [
   ...changesets,
 ];
 
-/** Three commands after which two users, projects or schemas have each other's unique value. */
+/** Builds three commands that swap the unique values of two users or two projects. */
 export function exchange(a: Surroundings): readonly Proposal[] {
   const between = `between ${a.mint('exchange')}`;
   const change = a.pick.of([

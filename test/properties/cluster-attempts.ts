@@ -26,7 +26,7 @@ export const cluster: readonly Maker[] = [
   makes(promoteMember, (a) => ({ nodeId: a.nodeId() })),
   makes(demoteMember, (a) => ({ nodeId: a.nodeId() })),
   makes(removeMember, (a) => ({ nodeId: a.nodeId() })),
-  // As long as a member understands less, it is recorded and changes nothing.
+  // While any node supports only a lower version, the command is recorded but changes nothing.
   makes(raiseVersion, (a) => ({ clusterVersion: a.pick.of([1, 2, newestClusterVersion, newestClusterVersion]) })),
   makes(succeedCluster, (a) => ({
     clusterId: a.pick.of(['first', 'second']),

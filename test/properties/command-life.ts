@@ -20,7 +20,7 @@ import { createFirstAdmin } from '../../apps/server/src/users/commands/create-fi
 import { createRegistry } from '../support/every-feature';
 
 const silent = { warn: () => undefined, error: () => undefined };
-/** So few entries stay in the log beyond what the database holds, that it is cut in every life. */
+/** Small enough that the log is compacted in every incarnation. */
 const keptEntries = 5;
 
 export const clients = ['a', 'b', 'c', 'd'] as const;
@@ -32,10 +32,13 @@ export interface Acknowledged {
   readonly version: number;
 }
 
-/** One life of a node between two crashes: the real log over a simulated disk, state machine, service, and persister. */
+/**
+ * One incarnation of a node between two crashes: the real log on a simulated disk, with the state machine, service and
+ * persister.
+ */
 export class CommandLife {
   readonly acknowledged: Acknowledged[] = [];
-  /** What was applied in this life; without a database that is everything since the first entry. */
+  /** The entries applied in this incarnation. Without a database, that is the whole log. */
   readonly applied: Applied[] = [];
   readonly #fatal: Error[];
   readonly #service: ConsensusService;
@@ -105,7 +108,7 @@ export class CommandLife {
     return applied;
   }
 
-  /** What the clients need, in the first life. */
+  /** Creates the data that the clients need. Call this in the first incarnation only. */
   async prepare(): Promise<void> {
     const root = this.#context('root', 'prepare');
     const key = { apiKeyHash: 'key', apiKeyHint: 'hint' };
@@ -133,10 +136,10 @@ export class CommandLife {
     }
   }
 
-  /** All clients write, each one command after the other, until the disk gives up. */
+  /** Runs all clients, each writing one command at a time, until the disk fails. */
   async writeUntilItEnds(life: number): Promise<void> {
     await Promise.all(clients.map((key) => this.#client(key, life)));
-    if (this.#fatal.length === 0) throw new Error('the clients ended, but not the log');
+    if (this.#fatal.length === 0) throw new Error('the clients stopped although the log did not fail');
   }
 
   async #client(key: string, life: number): Promise<void> {
@@ -150,7 +153,7 @@ export class CommandLife {
         const { index, result } = await this.#service.execute(updateConfig, { ...payload, ...precondition }, context);
         this.acknowledged.push({ index, commandId, key, version: result.version });
       } catch (error) {
-        // The log has failed, which is an answer without an acknowledgement. Anything else is a fault.
+        // After a log failure the command is simply unacknowledged. Any other error is a bug.
         if (this.#fatal.length === 0) throw error;
         return;
       }

@@ -7,13 +7,13 @@ import { cases } from '../support/cases';
 type Value = null | boolean | number | string | readonly Value[] | { readonly [name: string]: Value };
 type Container = Value[] | Record<string, Value>;
 
-/** How a text is written: what stands between its parts. */
+/** The whitespace style of a JSON text. */
 interface Shape {
   readonly lineBreak: '' | '\n' | '\r\n';
   readonly indent: string;
   readonly behindColon: string;
   readonly behindComma: string;
-  /** At the end of a line without a comma. */
+  /** Whitespace at the end of a line that has no comma. */
   readonly trailing: string;
   readonly inBrackets: string;
 }
@@ -34,7 +34,7 @@ const { value: values } = fc.letrec<{ value: Value }>((tie) => ({
   ),
 }));
 const objectOf = (members: readonly (readonly [string, Value])[]): { [name: string]: Value } =>
-  // By `JSON.parse`, because an assignment to `__proto__` adds no member.
+  // Uses `JSON.parse`, because assigning to `__proto__` does not create a field.
   JSON.parse(`{${members.map(([name, value]) => `${JSON.stringify(name)}:${JSON.stringify(value)}`).join()}}`);
 
 const blanks = fc.constantFrom('', ' ', '\t', '   ');
@@ -61,7 +61,7 @@ function write(value: Value, shape: Shape, depth = 0): string {
   return `${open}${line(depth + 1)}${parts.join(`,${behindComma}${lineBreak && line(depth + 1)}`)}${trailing}${line(depth)}${close}`;
 }
 
-/** Every place in a value, with the root. */
+/** Lists every path in a value, including the root. */
 const placesIn = (value: Value, path: Path = []): readonly Path[] => [
   path,
   ...(typeof value === 'object' && value !== null
@@ -71,7 +71,7 @@ const placesIn = (value: Value, path: Path = []): readonly Path[] => [
     : []),
 ];
 
-/** Does to a copy of the value what an edit does to its text. */
+/** Applies the equivalent of a text edit to a copy of the value. */
 function changed(value: Value, path: Path, change: (container: Container) => Container): Value {
   const copy = structuredClone(value) as Container;
   const [place, ...inner] = path;
@@ -88,7 +88,7 @@ interface Edit {
   readonly meant: Value;
 }
 
-/** One edit of each kind that is possible at this place. */
+/** Builds one edit of each kind that is possible at this path. */
 function editsOf(text: string, value: Value, path: Path, added: Value, shape: Shape): readonly Edit[] {
   const parentPath = path.slice(0, -1);
   const place = path.at(-1);
@@ -134,8 +134,8 @@ function editsOf(text: string, value: Value, path: Path, added: Value, shape: Sh
 
 const numRuns = cases(800);
 
-describe('an edit of a text of any shape', () => {
-  it('gives the value that was meant, as JSON.parse reads it', () => {
+describe('editing JSON text with any formatting', () => {
+  it('produces the intended value', () => {
     let edits = 0;
     const property = fc.property(values, values, shapes, fc.nat(), (value, added, shape, seed) => {
       const text = write(value, shape);
@@ -151,7 +151,7 @@ describe('an edit of a text of any shape', () => {
     expect(edits).toBeGreaterThan(2 * numRuns);
   });
 
-  it('formats without a change of any value', () => {
+  it('reformats without changing any value', () => {
     const property = fc.property(values, shapes, (value, shape) => {
       const text = write(value, shape);
       expect(compact(pretty(text))).toBe(JSON.stringify(value));
@@ -160,7 +160,7 @@ describe('an edit of a text of any shape', () => {
     fc.assert(property, { numRuns });
   });
 
-  it('leaves a text with comments alone, which is no JSON', () => {
+  it('leaves text with comments unchanged, because it is not JSON', () => {
     const property = fc.property(values, shapes, fc.constantFrom('// why\n', '/* why */'), (value, shape, comment) => {
       const text = comment + write([value], shape);
       expect(editsOf(text, [value], [0], 1, shape).map((edit) => edit.text)).toEqual(expect.arrayContaining([text]));

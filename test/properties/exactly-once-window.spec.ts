@@ -18,7 +18,10 @@ const project = (projectId: string, name = projectId) => ({
   apiKeyHint: 'hint',
 });
 
-/** The request of a client that does not know what became of it: the service mints new ids each time. */
+/**
+ * Builds a request from a client that does not know the outcome of earlier attempts. The service generates new IDs for
+ * each attempt.
+ */
 function request(projectId: string, name = projectId, commandId = `create ${name}`): Attempt {
   const command = createProject as unknown as CommandDefinition;
   return { command, payload: project(projectId, name), actor: 'root', commandId, fingerprint: commandId };
@@ -47,8 +50,8 @@ function aNode(): {
   return { node, send, commitOthers };
 }
 
-describe('a request that is repeated', () => {
-  it('gets its first outcome as long as the window holds it, and changes nothing', async () => {
+describe('a retried request', () => {
+  it('gets its original outcome while that is in the window, and changes nothing', async () => {
     const { node, send, commitOthers } = aNode();
     await commitOthers(1);
     const first = await send(request('p1', 'shop'));
@@ -57,7 +60,7 @@ describe('a request that is repeated', () => {
     expect([...node.machine.state.of(projects).all()].map(({ id }) => id)).toEqual(['p1']);
   });
 
-  it('gets its outcome from the window when a snapshot brought it, and no secret that may be of another request', async () => {
+  it('gets its outcome from a window installed by a snapshot, and is marked as repeated if it may come from another attempt', async () => {
     const { node, commitOthers } = aNode();
     await commitOthers(1);
     const [mine, keyed] = [{ ...request('p1', 'shop'), fingerprint: 'create shop' }, request('p2', 'mall')];
@@ -69,7 +72,7 @@ describe('a request that is repeated', () => {
     await expect(lost).rejects.toMatchObject({ code: 'name-taken' });
   });
 
-  it('is a new request once the window has passed: judged by the state as it is then', async () => {
+  it('is treated as a new request after the window has passed', async () => {
     const { node, send, commitOthers } = aNode();
     await commitOthers(1);
     await send(request('p1', 'shop'));
@@ -81,7 +84,7 @@ describe('a request that is repeated', () => {
     expect(node.machine.window.find('create shop')?.index).toBeGreaterThan(refusedAt);
   });
 
-  it('is refused when it was proposed before the window and comes out of the log only now', async () => {
+  it('is rejected if it was proposed before the window started', async () => {
     const { node, commitOthers } = aNode();
     await commitOthers(1);
     const late = node.propose(request('p1'));
@@ -93,7 +96,7 @@ describe('a request that is repeated', () => {
     expect(node.machine.position).toMatchObject({ rowHash: before.rowHash, auditHead: before.auditHead });
   });
 
-  it('is never executed twice, however late either copy comes out of the log', () => {
+  it('is never executed twice, however late either copy is applied', () => {
     const lateness = fc.nat({ max: 3 * windowLength });
     const outcomes = new Set<string>();
     fc.assert(

@@ -7,7 +7,7 @@ import { createRegistry } from '../support/every-feature';
 import type { Past } from './invariants';
 import { invariants, violations } from './invariants';
 
-/** A machine with something of everything, and its past. */
+/** Replays the golden log, which covers every table, and returns the machine with its history. */
 function aPast(): { machine: StateMachine; applied: Applied[] } {
   const machine = new StateMachine(createRegistry());
   const entries = linesOf(readFileSync(goldenPath, 'utf8')).filter(isEntry);
@@ -17,7 +17,7 @@ function aPast(): { machine: StateMachine; applied: Applied[] } {
 const names = Object.keys(invariants);
 const broken = (past: Past): readonly string[] => names.filter((name) => invariants[name]?.(past).length);
 
-/** Changes a row behind the back of the state machine. */
+/** Modifies a row directly, bypassing the state machine. */
 function alter({ machine }: Past, table: string, change: object): void {
   const rows = machine.state.table(table);
   const row = [...rows.rows()].at(-1) as VersionedRow;
@@ -37,20 +37,20 @@ describe('the invariants', () => {
   });
 
   const faults: readonly (readonly [string, string, (past: ReturnType<typeof aPast>) => Past | void])[] = [
-    ['a second project of the same name', 'keys are unique', (past) => alter(past, 'projects', { id: 'twin' })],
+    ['a duplicate project name', 'keys are unique', (past) => alter(past, 'projects', { id: 'twin' })],
     [
-      'a config of a project that is gone',
+      'a config of a missing project',
       'every reference',
       ({ machine }) => void machine.state.table('projects').remove('shop'),
     ],
     [
-      'a revision that was skipped',
+      'a skipped revision',
       'versions have no gap',
       ({ machine, applied }) => ({ machine, applied: withoutHistory(applied, 'config_revisions', 38) }),
     ],
     ['a config that is behind its revisions', 'versions have no gap', (past) => alter(past, 'configs', { version: 0 })],
     [
-      'a tombstone beside its config',
+      'a tombstone for an existing config',
       'a deleted key leaves',
       ({ machine }) =>
         void machine.state
@@ -58,24 +58,28 @@ describe('the invariants', () => {
           .set({ projectId: 'shop', key: 'http.port', lastVersion: 4, modIndex: 50 }),
     ],
     [
-      'a key that came from another version of the parent',
-      'a key comes from',
+      'a base version that differs from the newest revision',
+      'a base version matches',
       ({ machine }) =>
         void machine.state
           .table('config_bases')
           .set({ projectId: 'shop', key: 'http.port', baseVersion: 1, modIndex: 50 }),
     ],
     [
-      'a schema of an environment',
+      'a schema owned by an environment',
       'a schema belongs',
       (past) => {
         const [environment] = past.machine.state.table('environments').rows() as Iterable<{ projectId?: string }>;
         alter(past, 'schemas', { projectId: environment?.projectId });
       },
     ],
-    ['nobody who may administer', 'one administrator', (past) => alter(past, 'users', { isAdmin: false, id: 'root' })],
     [
-      'an audit record that was taken out',
+      'the loss of the last administrator',
+      'at least one administrator',
+      (past) => alter(past, 'users', { isAdmin: false, id: 'root' }),
+    ],
+    [
+      'a missing audit record',
       'the audit chain',
       ({ machine, applied }) => ({ machine, applied: withoutHistory(applied, 'audit_records', 30) }),
     ],
@@ -85,20 +89,20 @@ describe('the invariants', () => {
       ({ machine, applied }) => ({ machine, applied: [...applied, applied[3] as Applied] }),
     ],
     [
-      'a changeset of which a part is missing',
-      'a changeset is whole',
+      'a partially applied changeset',
+      'a changeset is atomic',
       ({ machine, applied }) => ({ machine, applied: withoutHistory(applied, 'config_revisions', 88) }),
     ],
-    ['a row that was changed without the hash', 'the running hash', (past) => alter(past, 'configs', { content: '0' })],
-    ['a row that names another entry', 'every row names', (past) => alter(past, 'configs', { modIndex: 1 })],
+    ['a row change that bypassed the hash', 'the running hash', (past) => alter(past, 'configs', { content: '0' })],
+    ['a row with the wrong modIndex', 'every row names', (past) => alter(past, 'configs', { modIndex: 1 })],
   ];
 
-  it.each(faults)('show %s', (_fault, name, tamper) => {
+  it.each(faults)('detect %s', (_fault, name, tamper) => {
     const past = aPast();
     expect(broken(tamper(past) ?? past).filter((found) => found.startsWith(name))).toHaveLength(1);
   });
 
-  it('are each shown to be breakable', () => {
+  it('are each covered by a fault above', () => {
     expect(names.filter((name) => !faults.some(([, prefix]) => name.startsWith(prefix)))).toEqual([]);
   });
 });

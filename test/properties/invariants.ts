@@ -12,7 +12,7 @@ import { schemas } from '../../apps/server/src/schemas/schemas.table';
 import { users } from '../../apps/server/src/users/users.table';
 import { environments, projects } from '../../apps/server/src/projects/projects.table';
 
-/** A machine and what each entry did to it, from the first on. */
+/** A state machine and the result of every entry applied to it. */
 export interface Past {
   readonly machine: StateMachine;
   readonly applied: readonly Applied[];
@@ -47,8 +47,8 @@ function uniqueKeys({ machine }: Past): string[] {
     const index = rows[0]?.modIndex ?? 0;
     const changed = new Set(table.changedAfter(index));
     const isFound = rows.every((row) => changed.has(row) === row.modIndex > index);
-    const late = isFound && changed.size <= rows.length ? [] : [`${name}: not found by when they changed`];
-    return [...twice, ...unfound, ...late, ...(table.size === rows.length ? [] : [`${name}: a wrong size`])];
+    const late = isFound && changed.size <= rows.length ? [] : [`${name}: not found by changedAfter`];
+    return [...twice, ...unfound, ...late, ...(table.size === rows.length ? [] : [`${name}: wrong size`])];
   });
 }
 
@@ -61,7 +61,7 @@ function references({ machine: { state } }: Past): string[] {
   );
 }
 
-/** The rows of a history by what they belong to, in the order of the log. */
+/** Groups history rows by their owner, in log order. */
 function grouped<Row extends { readonly version: number }>(rows: readonly Row[], name: (row: Row) => string) {
   const groups = new Map<string, Row[]>();
   for (const row of rows) groups.set(name(row), [...(groups.get(name(row)) ?? []), row]);
@@ -91,7 +91,7 @@ function versions(past: Past): string[] {
   ];
   const apart = newest
     .filter(([, row, last]) => row.version !== last?.version)
-    .map(([name]) => `${name}: not its newest`);
+    .map(([name]) => `${name}: not at its newest version`);
   return [...gaps, ...apart];
 }
 
@@ -106,21 +106,21 @@ function tombstones(past: Past): string[] {
     const expected = last.operation === 'delete' ? last.version : undefined;
     return held === expected ? [] : [`${name}: tombstone ${held} instead of ${expected}`];
   });
-  return [...both.map((name) => `${name}: a config and its tombstone`), ...wrong];
+  return [...both.map((name) => `${name}: has both a config and a tombstone`), ...wrong];
 }
 
-/** Which version of the parent a key came from is kept with each of its revisions. */
+/** Every revision records the base version, so the newest one must match the state. */
 function bases(past: Past): string[] {
   const { state } = past.machine;
   return [...revisionsOf(past)].flatMap(([name, rows]) => {
     const last = rows.at(-1);
     if (!last || !state.withDeleted(projects).get(last.projectId)) return [];
     const held = state.withDeleted(configBases).get(last.projectId, last.key)?.baseVersion;
-    return held === last.baseVersion ? [] : [`${name}: came from ${held} instead of ${last.baseVersion}`];
+    return held === last.baseVersion ? [] : [`${name}: base version ${held} instead of ${last.baseVersion}`];
   });
 }
 
-/** The project itself may be gone by now. */
+/** The owning project may have been deleted. */
 function owners({ machine: { state } }: Past): string[] {
   return [...state.withDeleted(schemas).all()]
     .filter(({ projectId }) => projectId && state.withDeleted(environments).get(projectId))
@@ -144,13 +144,13 @@ function auditChain(past: Past): string[] {
   return json(past.machine.position.auditHead) === json(head) ? broken : [...broken, 'the head is not the last record'];
 }
 
-/** What a repetition is answered with, which may be less than the first answer. */
+/** Returns the outcome stored for retries, which may have fewer fields than the original result. */
 function keptOf(changes: Applied['changes']): Outcome | undefined {
   const kept = changes.find(({ table }) => table.name === 'command_outcomes')?.after as { outcome: string } | undefined;
   return kept && (JSON.parse(kept.outcome) as Outcome);
 }
 
-/** Every item that changed something has its revision in the same entry, and nothing else was changed by it. */
+/** Every item that is not a no-op has its revision in the same entry, and the entry has no other revisions. */
 function wholeChangesets({ applied }: Past): string[] {
   return applied.flatMap(({ index, changes }) => {
     const rowsOf = <Row>(name: string): readonly Row[] =>
@@ -165,10 +165,10 @@ function wholeChangesets({ applied }: Past): string[] {
   });
 }
 
-/** Each entry with a first outcome has one record, whatever became of it; only these three outcomes leave no trace. */
+/** Every first outcome has one audit record, whether applied or rejected. Only these three codes write nothing. */
 const untraced = new Set<string>(['schema-changed', 'idempotency-mismatch', 'outcome-unknown']);
 
-/** What nodes note again and again is an outcome and these rows, without a record. */
+/** Routine bookkeeping writes only an outcome and rows of these tables, without an audit record. */
 const unaudited = new Set<string>([
   ...['command_outcomes', 'webhook_senders', 'webhook_deliveries', 'tokens', 'provider_sessions', 'accounts'],
 ]);
@@ -186,11 +186,11 @@ function onceEach({ applied }: Past): string[] {
       return json(known) === json(outcome) && changes.length === 0 ? [] : [`${index}: not the first outcome`];
     first.set(commandId, keptOf(changes) ?? outcome);
     if (known) return [`${index}: executed a second time`];
-    // Of a changeset the projects are kept, and only when it was refused.
+    // The only other rows that a rejected command may write are the projects of a rejected changeset.
     const refused = tracesIn('refused_changesets');
     const others = changes.length - traces - refused;
     const isNoted = changes.every(({ table }) => unaudited.has(table.name));
-    // The rows of a deleted project go in parts; its end has a record.
+    // A deleted project is purged in batches, and only the final step is audited.
     const isPart = changes.every(({ table, after }) => table.name === 'command_outcomes' || after === undefined);
     const isUnaudited = outcome.status === 'applied' && (isNoted || isPart);
     return traces === (isUnaudited ? 1 : 2) && (outcome.status === 'applied' ? refused : others) === 0
@@ -219,18 +219,18 @@ function modIndexes({ machine, applied }: Past): string[] {
   );
 }
 
-/** What holds after every entry of every log; each answers with what breaks it. */
+/** The invariants that hold after every entry of every log. Each returns its violations. */
 export const invariants: Readonly<Record<string, (past: Past) => readonly string[]>> = {
   'keys are unique and every index finds every row': uniqueKeys,
   'every reference has its row': references,
   'versions have no gap, and the newest is the state': versions,
   'a deleted key leaves a tombstone with its last version, and nothing else does': tombstones,
-  'a key comes from what its newest revision came from': bases,
-  'a schema belongs to a project that is no environment, or to nobody': owners,
-  'one administrator is left at least': administrator,
-  'the audit chain is whole and ends at the head': auditChain,
-  'each command has one outcome, one record, and none that was rejected changed a row': onceEach,
-  'a changeset is whole': wholeChangesets,
+  'a base version matches that of the newest revision': bases,
+  'a schema belongs to a top-level project or has no owner': owners,
+  'at least one administrator exists': administrator,
+  'the audit chain is intact and ends at the head': auditChain,
+  'each command has one outcome and one audit record, and changes no rows if rejected': onceEach,
+  'a changeset is atomic': wholeChangesets,
   'the running hash is the hash of the rows': stateHash,
   'every row names the entry that last changed it': modIndexes,
 };

@@ -8,7 +8,7 @@ import { cases } from '../support/cases';
 
 type DynamicDraft = '2019-09' | '2020-12';
 
-/** One schema resource in a chain. Each refers only to later ones, so evaluation always ends. */
+/** One schema resource in a chain. Each references only later ones, so evaluation always terminates. */
 interface Link {
   /** The types that its dynamic anchor allows, if it has one. */
   readonly anchorTypes: readonly string[] | undefined;
@@ -65,7 +65,7 @@ function schemaOf(draft: DynamicDraft, links: readonly Link[], lastType: string)
 }
 
 describe('a linked schema', () => {
-  it.each(['2019-09', '2020-12'] as const)('%s: accepts the same values as the schema as written', async (draft) => {
+  it.each(['2019-09', '2020-12'] as const)('accepts the same values as the original %s schema', async (draft) => {
     const engines = new Set<string>();
     const links = fc.array(aLink, { minLength: 1, maxLength: 4 });
     await fc.assert(
@@ -74,7 +74,7 @@ describe('a linked schema', () => {
         const { engine, resources } = linkSchema({ text: JSON.stringify(schema), sources: [], isTrusted: false });
         engines.add(engine);
         const optimised = engine === 'ajv' ? compileWithAjv(resources) : await compileWithHyperjump(resources);
-        // The library resolves every reference itself here.
+        // As the reference, let the library resolve all references itself.
         const plain = await compileWithHyperjump([{ uri: 'https://example.com/root', draft, schema }]);
         expect(contents.filter((value) => optimised(value, 0).valid)).toEqual(
           contents.filter((value) => plain(value, 0).valid),

@@ -24,8 +24,8 @@ async function revisions(dataSource: DataSource): Promise<readonly string[]> {
 const expected = ({ index, key, version, commandId }: Acknowledged): string =>
   text({ index, key, version, content: JSON.stringify(commandId) });
 
-describe('a node that loses power while its persister writes and its log is cut', () => {
-  it('boots from log and database without a hand and has every acknowledged command in PostgreSQL', async () => {
+describe('a node that loses power while it persists and compacts its log', () => {
+  it('recovers automatically with every acknowledged command in PostgreSQL', async () => {
     let acknowledged = 0;
     let cuts = 0;
     for (let seed = 1; seed <= seeds; seed += 1) {
@@ -59,7 +59,8 @@ describe('a node that loses power while its persister writes and its log is cut'
       await database.drop();
     }
     console.log(
-      `${seeds * lives} crashes, ${acknowledged} commands acknowledged, none lost; the log was cut in ${cuts} of ${seeds} runs`,
+      `${seeds * lives} crashes, ${acknowledged} commands acknowledged, none lost; the log was compacted in ` +
+        `${cuts} of ${seeds} runs`,
     );
     expect(cuts).toBeGreaterThan(0);
   });

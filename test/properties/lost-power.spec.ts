@@ -15,7 +15,7 @@ interface Story {
   readonly violation: string | undefined;
 }
 
-/** Why a node that came back does not hold what was acknowledged, or undefined. */
+/** Describes an acknowledged command that the restarted node has lost, or returns undefined. */
 function lossIn(life: CommandLife, acknowledged: readonly Acknowledged[]): string | undefined {
   const byCommand = new Map(life.applied.map((applied) => [applied.commandId, applied]));
   const revisions = new Map(
@@ -29,7 +29,7 @@ function lossIn(life: CommandLife, acknowledged: readonly Acknowledged[]): strin
   return lost ? `command ${lost.commandId} was acknowledged at ${lost.index} and is lost` : violations(life)[0];
 }
 
-/** A node that loses power again and again in the middle of writing; nothing but its simulated disk goes from life to life. */
+/** Repeatedly crashes a node in the middle of writing. Only its simulated disk survives each crash. */
 async function story(seed: number, ignoreSyncs = false): Promise<Story> {
   const pick = new Pick(seed);
   const disk = new SimulatedDisk({ seed });
@@ -47,7 +47,7 @@ async function story(seed: number, ignoreSyncs = false): Promise<Story> {
     try {
       life = await CommandLife.begin(disk);
     } catch (error) {
-      return toStory(`it does not start: ${String(error)}`);
+      return toStory(`the node does not start: ${String(error)}`);
     }
     const loss = lossIn(life, acknowledged);
     if (loss !== undefined) return toStory(loss);
@@ -61,8 +61,8 @@ async function stories(count: number, ignoreSyncs: boolean): Promise<readonly St
   return told;
 }
 
-describe('a node whose machine loses power, with a random part of what was not synced', () => {
-  it('has every acknowledged command when it comes back', async () => {
+describe('a node that loses a random part of its unsynced data', () => {
+  it('recovers every acknowledged command', async () => {
     const told = await stories(seeds, false);
     expect(
       told.flatMap(({ violation }, at) => (violation === undefined ? [] : [`seed ${at + 1}: ${violation}`])),
@@ -72,11 +72,11 @@ describe('a node whose machine loses power, with a random part of what was not s
     expect(acknowledged).toBeGreaterThan(seeds * lives * 5);
   });
 
-  it('loses them as soon as syncs do nothing, and the same check tells so', async () => {
+  it('loses commands if syncs are ignored, which the same check detects', async () => {
     const told = await stories(20, true);
     const violations = told.flatMap(({ violation }) => violation ?? []);
     expect(violations).toHaveLength(20);
-    console.log(`without syncs, for one: ${violations.find((text) => text.includes('is lost'))}`);
+    console.log(`example without syncs: ${violations.find((text) => text.includes('is lost'))}`);
     expect(violations.filter((text) => text.includes('is lost')).length).toBeGreaterThan(0);
   });
 });

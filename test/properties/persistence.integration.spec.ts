@@ -19,7 +19,7 @@ import { bursts, emptyTally, RandomRun } from './random-run';
 const numRuns = cases(25);
 const registry = createRegistry();
 
-/** A window so short that it forgets, and a restart has to load exactly what is left of it. */
+/** Short enough that outcomes expire, so that a restart must load exactly the remaining ones. */
 const windowLength = 60;
 
 interface Life {
@@ -28,7 +28,7 @@ interface Life {
   readonly fatal: readonly Error[];
 }
 
-/** Boots on whatever the database holds, as a node does. */
+/** Boots from the database's current contents, as a node does. */
 async function boot(dataSource: DataSource, lastIndex: number, pick: Pick): Promise<Life> {
   const machine = await restoreState(dataSource, registry, identity, { firstIndex: 1, lastIndex }, { windowLength });
   const fatal: Error[] = [];
@@ -44,7 +44,7 @@ async function boot(dataSource: DataSource, lastIndex: number, pick: Pick): Prom
   return { machine, persister, fatal };
 }
 
-/** Applies the entries in steps of random length and gives the database time between them, or not. */
+/** Applies the entries in batches of random size, sometimes waiting for the database in between. */
 async function feed({ machine, persister }: Life, entries: readonly CommittedEntry[], pick: Pick): Promise<void> {
   for (let at = 0; at < entries.length;) {
     const group = entries.slice(at, (at += 1 + pick.below(12)));
@@ -58,7 +58,7 @@ async function feed({ machine, persister }: Life, entries: readonly CommittedEnt
 const kept = (machine: StateMachine, applied: readonly Applied[]) =>
   applied.map(({ commandId }) => (commandId === null ? null : (machine.window.find(commandId) ?? null)));
 
-/** Their rows may come without a note, as the first release made them; the column is there. */
+/** Rows of these tables may lack a note, as in the first release, although the column exists. */
 const takesNotes: ReadonlySet<string> = new Set(['config_revisions', 'schema_versions']);
 
 function historyRows(past: ProposingNode): Readonly<Record<string, readonly string[]>> {
@@ -77,7 +77,7 @@ function historyRows(past: ProposingNode): Readonly<Record<string, readonly stri
   );
 }
 
-describe('random runs in PostgreSQL', () => {
+describe('random runs against PostgreSQL', () => {
   const tally = emptyTally();
   let restarts = 0;
   let replayed = 0;
@@ -109,7 +109,7 @@ describe('random runs in PostgreSQL', () => {
     expect(life.fatal).toEqual([]);
   }
 
-  it('give the rows of the state at any batch boundary, and a restart anywhere gives the same state', async () => {
+  it('persist the state exactly for any batch boundaries, and recover it after a restart at any point', async () => {
     const database = await aMigratedDatabase();
     const dataSource = await openedDataSource(database.url);
     const rows = new PendingRows(dataSource, registry.tables);

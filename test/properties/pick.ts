@@ -1,6 +1,6 @@
 import { seededRandom } from '../../libs/raft-node/src/disk/seeded-random';
 
-/** Choices that follow from a seed, so that a failed run is told by its numbers alone. */
+/** Seeded random choices, so that a failed run can be reproduced from its seed. */
 export class Pick {
   readonly #random: () => number;
 

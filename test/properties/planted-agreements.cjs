@@ -1,4 +1,4 @@
-/** `node planted-agreements.cjs [part of a name]`: loads the sources as they are, and then with each bug. */
+/** `node planted-agreements.cjs [part of a name]` runs the unmodified sources and then each mutant. */
 const { load } = require('../sim/register.cjs');
 const { run } = require('./planted-agreements.ts');
 

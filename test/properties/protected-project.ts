@@ -13,7 +13,10 @@ import type { ProposingNode } from '../support/proposing-node';
 
 const people = ['ann', 'ben', 'cat', 'dan'] as const;
 
-/** What chance alone seldom brings together: a cluster that knows requests, and a protected project with people who can agree. */
+/**
+ * Sets up a state that random commands rarely reach: a cluster version that supports change requests, and a protected
+ * project whose members can approve.
+ */
 export async function aProtectedProject(node: ProposingNode): Promise<void> {
   let count = 0;
   async function run<Payload extends object, Result extends CommandResult>(

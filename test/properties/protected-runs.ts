@@ -8,19 +8,19 @@ import { aProtectedProject } from './protected-project';
 import { emptyTally, RandomRun } from './random-run';
 import { frequentRequests, requests } from './request-attempts';
 
-/** All commands, but mostly those that lead to a request that is published, or that try to do without one. */
+/** All commands, weighted towards those that publish a change request or try to bypass one. */
 const choices = [...makers, ...requests, ...Array.from({ length: 12 }, () => frequentRequests).flat()];
 const bursts = 150;
 
 export interface Watched {
-  /** How often a protected config was changed for each reason. */
+  /** The number of changes to protected configs, by the reason they were allowed. */
   readonly reasons: Readonly<Record<Reason, number>>;
-  /** The first change that nobody agreed to; the runs end there. */
+  /** The first change made without approval. The runs stop there. */
   readonly fault: string | undefined;
   readonly runs: number;
 }
 
-/** Random commands around a protected project: as many runs as are asked for, each from its own seed. */
+/** Runs random commands against a protected project. Each run has its own seed. */
 export async function protectedRuns(most: number, firstSeed = 1): Promise<Watched> {
   const reasons: Record<Reason, number> = { approved: 0, undone: 0, urgent: 0, ended: 0 };
   for (let runs = 1; runs <= most; runs++) {

@@ -27,7 +27,7 @@ export interface Tally {
   applied: number;
   rejected: number;
   repeated: number;
-  /** Stopped by the proposer, because no database could hold it. */
+  /** Rejected before reaching the log, because the database could not store it. */
   refused: number;
   readonly commands: Map<string, number>;
   readonly codes: Set<string>;
@@ -43,9 +43,9 @@ export const emptyTally = (): Tally => ({
 });
 
 const refusals =
-  /^a command holds a NUL or a lone surrogate$|^a member of the envelope is too long$|^a command would write what the database cannot hold: /;
+  /^the command contains a NUL or a lone surrogate$|^an envelope field is too long$|^the command would write a value that the database cannot store: /;
 
-/** Drives the node with whatever the seeds say, and calls `after` when a burst has been applied. */
+/** Drives the node with commands generated from the seeds, and calls `after` once each burst is applied. */
 export class RandomRun {
   readonly #minted = new Map<string, string[]>();
   readonly #past: (Attempt & { readonly madeAt: number })[] = [];
@@ -54,7 +54,7 @@ export class RandomRun {
   constructor(
     readonly node: ProposingNode,
     readonly tally: Tally,
-    /** What to choose from: what is in it twice is chosen twice as often. */
+    /** The generators to pick from. Repeat one to increase its weight. */
     readonly choices: readonly Maker[] = weightedMakers,
   ) {}
 
@@ -77,7 +77,8 @@ export class RandomRun {
     const { machine } = this.node;
     const { index, lastAtMs } = machine.position;
     const around = new Surroundings(pick, machine.state, index, this.#minted, ++this.#number, lastAtMs);
-    // A request that comes again when its outcome is forgotten is prepared anew, with new ids: that is no repetition.
+    // Retry only recent commands. Once an outcome has left the deduplication window, a retry is prepared again with new
+    // IDs, so it is not a duplicate.
     const recent = this.#past.filter(({ madeAt }) => madeAt > index - machine.window.length / 2);
     if (recent.length > 0 && pick.chance(0.08)) {
       const again = pick.of(recent);
@@ -97,13 +98,13 @@ export class RandomRun {
     return attempt;
   }
 
-  /** What is allowed with a token is allowed to its user. */
+  /** An API token must never allow more than its user is allowed. */
   #requireNoMoreThanItsUser(attempt: Attempt): void {
     if (attempt.tokenId === undefined || isHostile(attempt.payload)) return;
     if (this.node.dryRun(attempt).status === 'rejected') return;
     const own = this.node.dryRun({ ...attempt, tokenId: undefined });
     if (own.status === 'rejected')
-      throw new Error(`${attempt.command.type} is allowed with a token, but not to its user: ${own.code}`);
+      throw new Error(`${attempt.command.type} is allowed with an API token but denied to its user: ${own.code}`);
   }
 
   async #settle(attempt: Attempt): Promise<void> {
@@ -113,7 +114,8 @@ export class RandomRun {
     try {
       this.#requireNoMoreThanItsUser(attempt);
       const { repeated } = await this.node.propose(attempt);
-      if (isHostile({ ...attempt.payload, content: '' })) throw new Error(`${type} took what no database can hold`);
+      if (isHostile({ ...attempt.payload, content: '' }))
+        throw new Error(`${type} accepted a value that the database cannot store`);
       tally[repeated ? 'repeated' : 'applied'] += 1;
       if (!repeated) tally.commands.set(name, (tally.commands.get(name) ?? 0) + 1);
     } catch (error) {
@@ -126,7 +128,7 @@ export class RandomRun {
   }
 }
 
-/** Some of those who need a name are programs with a token. */
+/** Makes some of the authenticated callers use an API token. */
 function callerOf(
   { requires }: Proposal['command'],
   around: Surroundings,

@@ -8,7 +8,7 @@ import type { Maker } from './attempt';
 import { makes } from './attempt';
 import type { Surroundings } from './surroundings';
 
-/** Mostly what can come back no more, if there is any. */
+/** Usually picks an item whose restore period has ended, if there is one. */
 function overId(a: Surroundings, kind: Parameters<Surroundings['deletedId']>[0]): string {
   const now = new Date(a.atMs).toISOString();
   const over = [...a.state.of(deletions).all()].filter((one) => one.kind === kind && one.restorableUntil <= now);
@@ -20,7 +20,7 @@ const ofProjects: readonly Maker[] = [
   makes(removeProject, (a) => ({ projectId: overId(a, 'projects') })),
 ];
 
-/** Rarely accepted, because a day has to pass first. */
+/** Rarely accepted, because the one-day restore period has to pass first. */
 export const removals: readonly Maker[] = [
   ...ofProjects,
   makes(removeSchema, (a) => ({ schemaId: overId(a, 'schemas') })),
@@ -28,5 +28,5 @@ export const removals: readonly Maker[] = [
   makes(removeWebhook, (a) => ({ webhookId: overId(a, 'webhooks') })),
 ];
 
-/** Projects are seldom deleted, and a run may end soon after the day. */
+/** Extra weight for projects: they are rarely deleted, and a run may end soon after the restore period. */
 export const frequentRemovals: readonly Maker[] = [...removals, ...ofProjects, ...ofProjects, ...ofProjects];

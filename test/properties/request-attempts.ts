@@ -30,7 +30,7 @@ interface Place {
   readonly key: string;
 }
 
-/** So few that what was there before comes back often, as an undo has to. */
+/** Only two values, so that a change often restores the previous value, as an undo must. */
 const values = ['1', '2'];
 
 function protectedPlace(a: Surroundings): Place {
@@ -38,7 +38,7 @@ function protectedPlace(a: Surroundings): Place {
   return held.length > 0 && a.pick.chance(0.8) ? a.pick.of(held) : a.configPlace();
 }
 
-/** Another value of the config, or none; a new config where there is none. */
+/** Updates or deletes the config, or creates it if it does not exist. */
 function changeOf(a: Surroundings, { projectId, key }: Place): ChangesetItem {
   const held = a.state.of(configs).get(projectId, key);
   const place = { projectId, key };
@@ -74,11 +74,11 @@ function wanted(a: Surroundings, requestId: string): WantedRequest {
 
 interface Known {
   readonly request: ChangeRequestEntity;
-  /** What it would change now, or would have changed before an edit. */
+  /** The current content of the change request, or its content before an edit. */
   readonly content: WantedRequest;
 }
 
-/** Mostly as it is now. */
+/** Picks a change request, usually with its current content. */
 function aRequest(a: Surroundings, isWanted = (_: ChangeRequestEntity): boolean => true): Known | undefined {
   const held = [...a.state.of(changeRequests).all()].filter(
     (request) => request.emergency === null && request.state !== 'published' && isWanted(request),
@@ -96,14 +96,14 @@ const decisionOn = (a: Surroundings, known = aRequest(a)) => ({
   note: a.orNull(() => text(a.pick, 'words')),
 });
 
-/** By its author more often than chance would have it. */
+/** Usually sent by the author. */
 const anEdit: Maker = (a) => {
   const known = aRequest(a);
   const made = makes(editRequest, () => wanted(a, idOf(known)))(a);
   return { ...made, ...(known?.request.createdBy && a.pick.chance(0.8) && { actor: known.request.createdBy }) };
 };
 
-/** By members of the project as well as by administrators. */
+/** Sent by project members as well as system administrators. */
 const anApproval: Maker = (a) => {
   const known = aRequest(a);
   const members = known ? [...a.state.of(roles).list('byProject', [known.request.projectId])] : [];
@@ -122,7 +122,7 @@ const aPublication = makes(applyChangeset, (a) => {
   return { ...about, items: checked, request: a.pick.of(['now', 'now', 'due'] as const) };
 });
 
-/** Somebody whose approval or request counts now may not change the project any more. */
+/** Revokes the write access of an approver or the author of a change request. */
 const aDeparture: Maker = (a) => {
   const known = aRequest(a, ({ approvals }) => approvals !== '');
   const people = known ? [...known.request.approvals.split(','), known.request.createdBy ?? ''] : [a.userId()];
@@ -136,7 +136,10 @@ const urgency = (a: Surroundings) => ({
   emergency: { id: a.mint('emergency'), reason: text(a.pick, 'reason') || 'none' },
 });
 
-/** Of a protected config: one time in three in an emergency, else alone, which only an undo may be. */
+/**
+ * A direct change to a protected config. One in three is an emergency change. The rest are allowed only if they are an
+ * undo.
+ */
 const aLoneChange: Maker = (a) => {
   const undoable = [...a.state.of(undoableChanges).all()];
   const place = undoable.length > 0 && a.pick.chance(0.6) ? a.pick.of(undoable) : protectedPlace(a);
@@ -171,7 +174,7 @@ const aProtection = makes(setProtection, (a) => ({
 }));
 const aRequestOpened = makes(openRequest, (a) => wanted(a, a.mint('request')));
 
-/** One for each command of requests and protections. */
+/** One generator for each change request and protection command. */
 export const requests: readonly Maker[] = [
   ...[aRequestOpened, anEdit, anApproval, anEnd, aProtection],
   makes(rejectRequest, (a) => decisionOn(a)),
@@ -186,7 +189,7 @@ export const requests: readonly Maker[] = [
   makes(liftProtection, (a) => ({ projectId: protectedPlace(a).projectId })),
 ];
 
-/** What has to come together before a request is published: each step waits for the one before. */
+/** Extra weight for the steps that lead to publishing, because each depends on the previous one. */
 export const frequentRequests: readonly Maker[] = [
   ...[aRequestOpened, aRequestOpened, anApproval, anApproval, anApproval, anApproval],
   ...[aPublication, aPublication, aPublication, aPublication, anEnd, anEnd],

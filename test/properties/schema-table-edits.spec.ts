@@ -19,7 +19,7 @@ import {
 import { cases } from '../support/cases';
 import { storedSchemas } from '../support/schemas-to-try';
 
-/** A row of the table, with the group to which it belongs. */
+/** A table row and its parent group. */
 interface Row extends InnerRule {
   readonly group?: Rule;
 }
@@ -31,11 +31,11 @@ const rowsIn = (row: Row): readonly Row[] => [
 
 interface Edit {
   readonly change: SchemaChange;
-  /** Nothing outside of this place may change. */
+  /** The edit must not change anything outside this path. */
   readonly within: Path;
 }
 
-/** Everything that the table can do to this row. */
+/** Every edit that the table offers for this row. */
 function editsOf({ rule, name, group, isRequired }: Row): readonly Edit[] {
   const own: Edit[] = [
     { change: setKeyword(rule.path, 'description', '"Why \\u00e9"'), within: rule.path },
@@ -63,8 +63,8 @@ const schemas = storedSchemas().map(({ name, text }) => {
   return { name, text, edits: [whole, ...definitionsIn(root).definitions].flatMap(rowsIn).flatMap(editsOf) };
 });
 
-describe('an edit in the table of a schema', () => {
-  it('changes no byte outside of its value, and its undo brings back every byte', () => {
+describe('editing a schema in the table view', () => {
+  it('changes only the edited value, and undo restores the exact text', () => {
     const any = fc
       .constantFrom(...schemas)
       .chain(({ text, edits }) => fc.tuple(fc.constant(text), fc.constantFrom(...edits)));

@@ -6,7 +6,7 @@ import type { Maker } from './attempt';
 import { makes } from './attempt';
 import type { Surroundings } from './surroundings';
 
-/** Few, so that configs refer to them. */
+/** Only a few names, so that configs often reference an existing secret. */
 export const secretNames = ['db', 'mail'] as const;
 
 const place = (a: Surroundings) => ({ projectId: a.projectId(), name: a.pick.of(secretNames) });
@@ -14,7 +14,7 @@ const versionOf = (a: Surroundings, { projectId, name }: ReturnType<typeof place
   a.state.of(secretRows).get(projectId, name)?.version ?? 0;
 const expectedVersion = (a: Surroundings): number | null => (a.pick.chance(0.8) ? null : a.pick.below(3));
 
-/** What a config that refers to a secret adds to its payload, mostly with the present version. */
+/** The payload fields of a config that references a secret, usually at its current version. */
 export function referring(a: Surroundings, projectId: string) {
   const name = a.pick.of(secretNames);
   const version = versionOf(a, { projectId, name }) || 1;

@@ -22,7 +22,7 @@ import { Surroundings } from './surroundings';
 
 const numRuns = cases(30);
 
-/** What an applied command told beside its own events, or did not tell. */
+/** Lists the events that applied commands emitted unexpectedly or failed to emit. */
 const differencesOf = ({ log, applied }: ProposingNode): readonly string[] =>
   log.flatMap(({ data }, at) => {
     const result = applied[at];
@@ -34,14 +34,14 @@ const everyCommand = (): readonly string[] => createRegistry().commands.map(name
 
 const emptyPlace = () => new Surroundings(new Pick(1), new StateMachine(createRegistry()).state, 0, new Map(), 0);
 
-/** What was never accepted is tried far more often, because some commands would need hundreds of usual runs. */
+/** Gives extra weight to commands that have not been accepted yet. Some would otherwise need hundreds of runs. */
 function choicesWithout(accepted: ReadonlyMap<string, number>): readonly Maker[] {
   const around = emptyPlace();
   const missing = makers.filter((make) => !accepted.has(nameOf(make(around).command)));
   return [...weightedMakers, ...Array.from({ length: Math.ceil(weightedMakers.length / 5) }, () => missing).flat()];
 }
 
-describe('the state machine under random commands of every kind', () => {
+describe('the state machine under random commands', () => {
   let rows: PendingRows;
   beforeAll(async () => {
     rows = new PendingRows(await anUnconnectedDataSource(), createRegistry().tables);
@@ -52,7 +52,7 @@ describe('the state machine under random commands of every kind', () => {
     expect(makers.map((make) => nameOf(make(around).command)).sort()).toEqual(everyCommand());
   });
 
-  it('keeps every invariant after every step, and the same log gives a second machine the same state', async () => {
+  it('keeps every invariant after every step, and replays the log to the same state', async () => {
     const tally = emptyTally();
     let choices = weightedMakers;
     const run = async (list: Parameters<RandomRun['play']>[0]): Promise<void> => {
@@ -61,7 +61,7 @@ describe('the state machine under random commands of every kind', () => {
       let played = 0;
       if (list.length % 2 === 0) await aProtectedProject(node);
       await new RandomRun(node, tally, choices).play(list, () => {
-        // Every check walks over the whole past, so not after each of many bursts.
+        // Each check scans the whole history, so long runs only check every tenth burst.
         if (++played % 10 === 0 || played < 10 || played === list.length) expect(violations(node)).toEqual([]);
         expect(agreed.follow(node.log, node.applied)).toEqual([]);
       });
@@ -76,16 +76,17 @@ describe('the state machine under random commands of every kind', () => {
     const { commands, codes } = tally;
     const isComplete = (): boolean => everyCommand().every((name) => commands.has(name));
     const { seed = Date.now() } = fc.readConfigureGlobal() ?? {};
-    // A command that is seldom accepted may need some more runs, of other cases.
+    // Rarely accepted commands may need more rounds with other seeds.
     for (let rounds = 0; rounds < 30 && !isComplete(); rounds++) {
       await fc.assert(fc.asyncProperty(bursts(150), run), { numRuns, seed: seed + rounds });
       choices = choicesWithout(commands);
     }
     const { applied, rejected, repeated, refused } = tally;
     console.log(
-      `${applied} applied, ${rejected} rejected (${[...codes].sort().join(' ')}), ${repeated} repeated, ${refused} refused before the log`,
+      `${applied} applied, ${rejected} rejected (${[...codes].sort().join(' ')}), ${repeated} duplicates, ` +
+        `${refused} rejected before the log`,
     );
-    // The runs mean something only when every command was accepted at times, and everything else happened too.
+    // The test is only meaningful if every command was accepted at least once and every other outcome occurred too.
     expect([...commands.keys()].sort()).toEqual(everyCommand());
     for (const count of [rejected, repeated, refused]) expect(count).toBeGreaterThan(numRuns);
   });

@@ -23,7 +23,7 @@ type NamedPair = readonly [Named, Named];
 
 const keys = ['a', 'a.b', 'B', 'constructor', `z${'-'.repeat(254)}`];
 
-/** What a proposer sees around it: the state, every id that ever was, and chance. */
+/** The input to a command generator: the state, every ID generated so far, and a random source. */
 export class Surroundings {
   constructor(
     readonly pick: Pick,
@@ -31,7 +31,7 @@ export class Surroundings {
     readonly index: number,
     private readonly minted: Minted,
     private readonly number: number,
-    /** Milliseconds since the epoch: the time of the newest entry. */
+    /** The time of the latest entry, in milliseconds since the epoch. */
     readonly atMs = 0,
   ) {}
 
@@ -42,7 +42,7 @@ export class Surroundings {
     return id;
   }
 
-  /** Keeps what the state does not hold, for proposals that come later. */
+  /** Stores data that is not in the state, for use by later proposals. */
   note(name: string, value: object): void {
     this.minted.set(name, [...(this.minted.get(name) ?? []), JSON.stringify(value)]);
   }
@@ -59,7 +59,7 @@ export class Surroundings {
     return this.pick.chance(0.4) ? ({ [name]: make() } as { [key in Name]: T }) : {};
   }
 
-  /** Mostly one that is, sometimes one that was, rarely one that never was and that is hard to store. */
+  /** Usually an existing ID, sometimes a deleted one, and rarely an unknown one that is hard to store. */
   #id(kind: string, present: readonly string[]): string {
     const ever = this.minted.get(kind) ?? [];
     if (present.length > 0 && this.pick.chance(0.85)) return this.pick.of(present);
@@ -78,7 +78,7 @@ export class Surroundings {
       'project',
       [...this.state.of(projects).all()].map(({ id }) => id),
     );
-  /** Mostly one that can be brought back. */
+  /** Usually an item that can be restored. */
   deletedId(kind: 'projects' | 'schemas' | 'webhooks' | 'users'): string {
     const deleted = [...this.state.of(deletions).all()].filter((deletion) => deletion.kind === kind);
     if (deleted.length > 0 && this.pick.chance(0.9)) return this.pick.of(deleted).id;
@@ -90,7 +90,7 @@ export class Surroundings {
       'schema',
       [...this.state.of(schemas).all()].map(({ id }) => id),
     );
-  /** Mostly one that can be deleted. */
+  /** Usually a schema that can be deleted. */
   unusedSchemaId(): string {
     const unused = [...this.state.of(schemas).all()].filter(
       ({ id }) =>
@@ -105,7 +105,7 @@ export class Surroundings {
       [...this.state.of(refreshFamilies).all()].map(({ id }) => id),
     );
 
-  /** Few of them are removed, so few names must do. */
+  /** Nodes are rarely removed, so a small pool of names is enough. */
   nodeId(): string {
     const members = [...this.state.of(clusterMembers).all()].filter(({ standing }) => standing !== 'removed');
     if (members.length > 1 && this.pick.chance(0.6)) return this.pick.of(members).nodeId;
@@ -147,20 +147,20 @@ export class Surroundings {
     return { name: text(this.pick, 'schema'), description: this.orNull(() => text(this.pick, 'words')) };
   }
 
-  /** A schema's own `$id` seldom changes, because that is refused as long as others refer to it. */
+  /** Rarely changes the `$id`, because that is rejected while other schemas reference it. */
   schemaUri(schemaId: string): string | null {
     const held = this.state.of(schemas).get(schemaId)?.schemaUri ?? null;
     return this.pick.chance(0.8) ? held : this.orNull(() => text(this.pick, 'uri'));
   }
 
-  /** Content, references and what they were checked with. */
+  /** A schema's content, its references and the versions it was validated against. */
   inspected() {
     const references = this.pick.chance(0.4) ? [...new Set([this.schemaId(), this.schemaId()])] : [];
     const schemaUri = this.orNull(() => text(this.pick, 'uri'));
     return { content: json(this.pick), draft: '2020-12', schemaUri, references, closure: this.closureOf(references) };
   }
 
-  /** What a content or a schema with these references is checked with. It may be out of date. */
+  /** The schema versions to validate against for these references. Sometimes deliberately stale. */
   closureOf(schemaIds: readonly string[]) {
     const known = schemaIds.filter((id) => this.state.of(schemas).get(id));
     const unknown = schemaIds.filter((id) => !known.includes(id)).map((schemaId) => ({ schemaId, version: 1 }));
@@ -171,7 +171,7 @@ export class Surroundings {
 
   checkedIndex = (): number => Math.max(0, this.index - (this.pick.chance(0.7) ? 0 : this.pick.below(20)));
 
-  /** Content for the schema that a config there has, or for another. */
+  /** Content for the config's current schema, or sometimes for another schema. */
   checkedContent(place?: Place) {
     const held = place && this.state.of(configs).get(place.projectId, place.key)?.schemaId;
     const schemaId = held !== undefined && this.pick.chance(0.8) ? held : this.schemaId();
@@ -199,7 +199,7 @@ export class Surroundings {
 
   twoUsers = (): NamedPair | undefined =>
     this.#two([...this.state.of(users).all()].map(({ id, email }) => [id, email] as const));
-  /** By the names that people see and send: the row of an environment holds its parent with it. */
+  /** Uses display names, because an environment's stored name also includes its parent. */
   twoProjects = (): NamedPair | undefined =>
     this.#two([...this.state.of(projects).all()].map((project) => [project.id, placeOf(project).name] as const));
 

@@ -3,7 +3,7 @@ import { Pick } from './pick';
 const random = new Pick(1);
 const manyCharacters = Array.from({ length: 65_536 }, () => String.fromCharCode(33 + random.below(94))).join('');
 
-/** Not compressible, so that PostgreSQL's index pages get all of it. */
+/** Incompressible text, so that it takes its full size in a PostgreSQL index page. */
 export function noise(pick: Pick, bytes: number): string {
   const start = pick.below(manyCharacters.length - bytes);
   return manyCharacters.slice(start, start + bytes);
@@ -36,10 +36,13 @@ const nasty: readonly string[] = [
   '漢'.repeat(341),
 ];
 
-/** What no database can hold: it must be refused before the log. The longest is refused only where it is indexed. */
+/**
+ * Strings that the database cannot store. They must be rejected before reaching the log. Very long text is rejected
+ * only in indexed columns.
+ */
 const hostile: readonly string[] = ['a\u0000b', '\ud800', 'x\udc00y', '\udfff\ud83d'];
 
-/** A few values that many rows want, so that unique keys are fought for. */
+/** Picks from a small pool of values, to provoke unique key conflicts. */
 export const contested = (pick: Pick, what: string): string => `${what} ${pick.below(5)}`;
 
 export function text(pick: Pick, what: string): string {
@@ -53,10 +56,10 @@ export function text(pick: Pick, what: string): string {
 
 export const isHostile = (payload: object): boolean => /\\u0000|\\ud[89a-f]/i.test(escapesOf(payload));
 
-/** The escapes that JSON itself makes, not those that a text spells out. */
+/** Keeps the escapes that JSON.stringify adds, and drops escaped backslashes from the text itself. */
 const escapesOf = (payload: object): string => JSON.stringify(payload).replaceAll('\\\\', '');
 
-/** The canonical text of some JSON value; hostile characters are escapes in it, which is fine in text. */
+/** A random JSON value as canonical text. Unstorable characters appear as escapes, which a text column accepts. */
 export function json(pick: Pick): string {
   const value = pick.of<unknown>([null, 0, -1.5e300, true, [], {}, 'a\u0000b', '\ud800', '\u2028', nasty]);
   return pick.chance(0.3) ? JSON.stringify({ [pick.of(nasty)]: value }) : JSON.stringify(value);

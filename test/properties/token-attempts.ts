@@ -14,7 +14,7 @@ function place(a: Surroundings): { readonly userId: string; readonly tokenId: st
   return { userId, tokenId };
 }
 
-/** Only the user concerned makes one: `actor` says who that is. */
+/** Users can only create tokens for themselves, so `actor` is usually the owner. */
 const aToken: Maker = (a) => {
   const userId = a.actor();
   const limits = {
@@ -36,5 +36,5 @@ export const tokens: readonly Maker[] = [
   makes(noteTokenUse, (a) => ({ tokenIds: [place(a).tokenId, place(a).tokenId] })),
 ];
 
-/** Programs need one, and a cluster of a version that knows it. */
+/** Extra weight, because token callers need an existing token and a cluster version that supports tokens. */
 export const frequentTokens: readonly Maker[] = Array.from({ length: 8 }, () => aToken);

@@ -29,7 +29,7 @@ function place(a: Surroundings): { readonly projectId: string; readonly webhookI
 
 const ifMatch = (a: Surroundings): number | null => (a.pick.chance(0.9) ? null : a.pick.below(100));
 const events = (a: Surroundings) => eventTypes.slice(a.pick.below(eventTypes.length));
-/** Few, so that deliveries meet. */
+/** A small range, so that deliveries often share an index. */
 const index = (a: Surroundings): number => 1 + a.pick.below(10);
 const moment = '2026-01-01T00:00:01.000Z';
 
@@ -99,7 +99,9 @@ export const webhooks: readonly Maker[] = [
   })),
 ];
 
-/** What all others need: a webhook, in a cluster of a version that knows it, and something that was sent. */
+/**
+ * Extra weight for what the other commands depend on: a webhook, a cluster version that supports it, and a delivery.
+ */
 export const frequentWebhooks: readonly Maker[] = [aWebhook, aTest, aRedelivery, aRedelivery].flatMap((maker) =>
   Array.from({ length: 5 }, () => maker),
 );

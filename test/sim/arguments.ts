@@ -14,10 +14,9 @@ export interface Arguments {
 }
 
 export const USAGE = `npm run sim -- [--seeds 500] [--steps 20000] [--seed S] [--first 1] [--nodes 3|5] [--faults a,b,...] [--trace] [--jobs N]
-  --seed S  runs this seed alone; with --trace it prints what happens
-  --nodes   voters at the beginning; by default odd seeds have 3 and even seeds 5
-  --faults  of ${FAULTS.join(', ')}`;
-
+  --seed S  run only this seed; add --trace to print every event
+  --nodes   initial number of voters (default: 3 for odd seeds, 5 for even seeds)
+  --faults  any of ${FAULTS.join(', ')}`;
 export function readArguments(given: readonly string[], processors: number): Arguments {
   const option = { type: 'string' } as const;
   const { values } = parseArgs({
@@ -47,23 +46,24 @@ export function readArguments(given: readonly string[], processors: number): Arg
   };
 }
 
-/** The cluster of a seed when the command line does not say. */
+/** The cluster size for a seed. Without `--nodes`, it alternates between 3 and 5. */
 export function nodesOf(seed: number, nodes: 3 | 5 | undefined): 3 | 5 {
   return nodes ?? (seed % 2 === 1 ? 3 : 5);
 }
 
 function whole(name: string, text: string): number {
-  if (!/^\d{1,9}$/.test(text)) throw new RangeError(`--${name} must be a whole number, not ${text}`);
+  if (!/^\d{1,9}$/.test(text)) throw new RangeError(`--${name} must be an integer, got ${text}`);
   return Number(text);
 }
 
 function asFault(name: string): Fault {
   const fault = FAULTS.find((known) => known === name);
-  if (fault === undefined) throw new RangeError(`--faults: ${name} is none of ${FAULTS.join(', ')}`);
+  if (fault === undefined)
+    throw new RangeError(`--faults: unknown fault ${name}. Expected one of ${FAULTS.join(', ')}`);
   return fault;
 }
 
-/** What the program was told to do; undefined, with the reason and the usage on stderr, when that makes no sense. */
+/** Parses the command line. On invalid input, prints the error and usage to stderr and returns undefined. */
 export function understood<Given>(
   read: (words: readonly string[], cores: number) => Given,
   usage: string,

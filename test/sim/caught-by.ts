@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** The seed that showed each planted bug. */
+/** The seed that caught each mutant, by mutant name. */
 export type CaughtBy = Readonly<Record<string, number>>;
 
 const file = join(__dirname, 'known-seeds.json');

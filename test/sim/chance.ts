@@ -1,6 +1,6 @@
 import { seededRandom } from '../../libs/raft-node/src/disk/seeded-random';
 
-/** All the chance there is: one stream of numbers from one seed. */
+/** A seeded random number generator: the simulation's only source of randomness. */
 export class Chance {
   readonly next: () => number;
 
@@ -13,7 +13,7 @@ export class Chance {
     return Math.floor(this.next() * limit);
   }
 
-  /** An integer from `low` to `high`, both included. */
+  /** An integer from `low` to `high`, inclusive. */
   between(low: number, high: number): number {
     return low + this.below(high - low + 1);
   }
@@ -22,7 +22,7 @@ export class Chance {
     return this.next() < probability;
   }
 
-  /** Waiting time until something that happens at random every `mean` on average; at least 1. */
+  /** An exponentially distributed delay with the given mean. At least 1. */
   wait(mean: number): number {
     return 1 + Math.floor(-Math.log(1 - this.next()) * mean);
   }
@@ -40,7 +40,7 @@ export class Chance {
     return out;
   }
 
-  /** A stream of its own, so that one part of the world drawing more does not change what another draws. */
+  /** Creates an independent stream, so that extra draws in one component do not affect another. */
   fork(): Chance {
     return new Chance(Math.floor(this.next() * 2 ** 32));
   }

@@ -2,7 +2,10 @@ import type { Chance } from './chance';
 import type { Cluster } from './cluster';
 import type { Machine } from './machine';
 
-/** Clients propose where they believe the leader to be, and read anywhere: also where nobody should answer any more. */
+/**
+ * Clients send proposals to the presumed leader. They read from any member, including ones that should no longer serve
+ * reads.
+ */
 export class Clients {
   private readonly chance: Chance;
   private commands = 0;
@@ -21,7 +24,7 @@ export class Clients {
     this.busy = false;
   }
 
-  /** A command of a few bytes up to several sectors, unlike any other. */
+  /** A unique command, from a few bytes to several sectors long. */
   command(): Buffer {
     const size = this.chance.happens(0.15) ? this.chance.between(600, 1500) : this.chance.between(8, 200);
     const bytes = Buffer.alloc(size, this.commands & 0xff);
@@ -63,7 +66,7 @@ export class Clients {
   private next(act: () => void): void {
     this.cluster.world.later(this.chance.wait(this.meanWait), () => {
       if (!this.busy) return;
-      // Now and then several at once: they share a batch.
+      // Sometimes send several at once, so that they share a batch.
       for (let times = this.chance.happens(0.2) ? this.chance.between(2, 6) : 1; times > 0; times--) act();
       this.next(act);
     });

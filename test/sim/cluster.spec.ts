@@ -3,7 +3,7 @@ import type { MembershipChange } from '@config-guardian/raft';
 import { Cluster } from './cluster';
 import type { Machine } from './machine';
 
-/** Three voters and two nodes to spare, without faults, in which one leads and everything is on every disk. */
+/** A fault-free cluster with three voters and two spares. It has a leader, and every entry is on every disk. */
 class CalmCluster {
   readonly cluster = new Cluster({ seed: 3, nodes: 3, steps: 0 });
   readonly leader: Machine;
@@ -51,19 +51,19 @@ class CalmCluster {
 
   private until(done: () => boolean): void {
     for (let events = 0; !done(); events++) {
-      if (events > 100_000) throw new Error('this never happens');
+      if (events > 100_000) throw new Error('the condition was never met');
       this.cluster.world.step();
     }
   }
 }
 
-describe('a disk that may be lost for ever', () => {
-  it('is any one of a calm cluster', () => {
+describe('Cluster.canLose', () => {
+  it('is true for every disk of a healthy cluster', () => {
     const { cluster } = new CalmCluster();
     expect(cluster.machines.map((machine) => cluster.canLose(machine))).toEqual([true, true, true, true, true]);
   });
 
-  it('is none while another machine is down: its disk may hold a configuration that nobody knows of', () => {
+  it('is false while another machine is down, because its disk may have an unknown configuration', () => {
     const calm = new CalmCluster();
     const [down, other] = calm.followers;
     down!.crash(false);
@@ -75,7 +75,7 @@ describe('a disk that may be lost for ever', () => {
     expect(calm.cluster.canLose(other!)).toBe(true);
   });
 
-  it('is none that holds what only one other voter holds', () => {
+  it('is false if only one other voter has the same entries', () => {
     const calm = new CalmCluster();
     const [cutOff, needed] = calm.followers;
     calm.cutOff(cutOff!);
@@ -87,7 +87,7 @@ describe('a disk that may be lost for ever', () => {
     expect(calm.cluster.canLose(needed!)).toBe(true);
   });
 
-  it('is none while a change may still be decided', () => {
+  it('is false while a membership change is pending', () => {
     const calm = new CalmCluster();
     calm.followers.forEach((follower) => calm.cutOff(follower));
     calm.change('add-learner', 'n4');
@@ -95,7 +95,7 @@ describe('a disk that may be lost for ever', () => {
   });
 });
 
-describe('a node that may be set up anew', () => {
+describe('Cluster.isSpare', () => {
   const removed = (): CalmCluster => {
     const calm = new CalmCluster();
     calm.change('add-learner', 'n4');
@@ -104,12 +104,12 @@ describe('a node that may be set up anew', () => {
   };
   const spares = ({ cluster }: CalmCluster) => cluster.machines.filter((one) => cluster.isSpare(one));
 
-  it('is one that took part and was removed', () => {
+  it('is true for a former member that was removed', () => {
     const calm = removed();
     expect(spares(calm).map(({ name }) => name)).toEqual(['n4']);
   });
 
-  it('is none while any machine is down, itself or another', () => {
+  it('is false while any machine is down', () => {
     const calm = removed();
     const [other] = calm.followers;
     other!.crash(false);

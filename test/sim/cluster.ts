@@ -7,7 +7,7 @@ import type { WorldOptions } from './world';
 
 const SPARES = 2;
 
-/** The machines and the network between them, as an operator who sees everything would know them. */
+/** The machines and the network between them, with a global view of their state. */
 export class Cluster {
   readonly world: World;
   readonly network: Network;
@@ -26,7 +26,7 @@ export class Cluster {
     this.byName = new Map(this.machines.map((machine) => [machine.name, machine]));
   }
 
-  /** The machine on which this very member still lives. */
+  /** The machine that still hosts this incarnation of the member. */
   machineOf(id: MemberId): Machine | undefined {
     const machine = this.byName.get(nodeOf(id));
     return machine?.id === id ? machine : undefined;
@@ -36,7 +36,7 @@ export class Cluster {
     return this.machines.filter((machine) => machine.member !== null);
   }
 
-  /** The leader of the highest term among those that run. */
+  /** The running leader with the highest term. */
   leader(): Machine | undefined {
     let found: Machine | undefined;
     for (const machine of this.machines) {
@@ -46,7 +46,10 @@ export class Cluster {
     return found;
   }
 
-  /** The decided configuration and every one in any log, in memory or on disk, that may still be decided. */
+  /**
+   * The committed configuration, plus every configuration in any log (in memory or on disk) that may still be
+   * committed.
+   */
   possibleConfigurations(): Configuration[] {
     const { decided, entries } = this.world.checker;
     const found = [decided.configuration];
@@ -62,15 +65,15 @@ export class Cluster {
     return found;
   }
 
-  /** Voters of some possible configuration that will never answer again. */
+  /** Voters in any possible configuration that are permanently lost. */
   lostVoters(): MemberId[] {
     const voters = this.possibleConfigurations().flatMap(({ voters: ids, outgoing }) => [...ids, ...outgoing]);
     return voters.filter((id) => this.machineOf(id)?.damaged ?? true);
   }
 
   /**
-   * Whether the cluster can do without this disk for ever: the promise of Raft is for a minority, so everything decided
-   * must be on a majority of the other disks, and no voter may be lost already.
+   * Whether the cluster can survive losing this disk permanently. Raft only tolerates losing a minority, so every
+   * committed entry must be on a majority of the other disks, and no voter may already be lost.
    */
   canLose(machine: Machine): boolean {
     const { checker } = this.world;
@@ -81,7 +84,7 @@ export class Cluster {
     return checker.isHeldByQuorum(only, checker.decided.lastIndex, machine.id);
   }
 
-  /** Whether a node that took part once has no part any more, for certain: then its disk may be given to another member. */
+  /** Whether a former member is definitely out of the cluster, so that its machine can be reused for a new member. */
   isSpare(machine: Machine): boolean {
     const only = this.onlyConfiguration(machine);
     if (only === null || membersOf(only).includes(machine.id)) return false;
@@ -89,8 +92,8 @@ export class Cluster {
   }
 
   /**
-   * The one configuration there can be, if no other may yet be decided. The disk of a machine that is down may hold more
-   * than was ever acknowledged: a configuration nobody else knows of, which needs the disk of `machine`.
+   * The only possible configuration, or null if another may still be committed. The disk of a machine that is down may
+   * have unacknowledged entries, including a configuration that no other member knows of and that depends on `machine`.
    */
   private onlyConfiguration(machine: Machine): Configuration | null {
     if (this.machines.some((other) => other !== machine && other.member === null)) return null;

@@ -7,11 +7,14 @@ interface Commit {
   readonly index: number;
   readonly term: number;
   readonly configuration: Configuration;
-  /** Stands for the whole state: it depends on every entry applied, and on their order. */
+  /** A digest of the whole state: it depends on every applied entry and on their order. */
   readonly state: number;
 }
 
-/** A state machine in a database that commits asynchronously: a loss of power takes any suffix of the commits made since the last checkpoint. */
+/**
+ * A state machine in a database that commits asynchronously. A power loss drops any suffix of the commits since the
+ * last checkpoint.
+ */
 export class Database implements AppliedState {
   private commits: Commit[];
 
@@ -37,7 +40,7 @@ export class Database implements AppliedState {
     this.commits.push({ index, term, configuration, state });
   }
 
-  /** All that was applied is durable now. */
+  /** Makes everything applied so far durable. */
   checkpoint(): void {
     this.commits = [this.position()];
   }

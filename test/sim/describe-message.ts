@@ -1,6 +1,6 @@
 import type { Message } from '@config-guardian/raft';
 
-/** One line for a person who replays a seed. */
+/** Formats a message as one line of the trace. */
 export function describeMessage(message: Message): string {
   return `${message.from} to ${message.to}: ${message.type} (term ${message.term}) ${details(message)}`;
 }

@@ -1,6 +1,6 @@
 export interface SimEvent {
   readonly at: number;
-  /** Events of one instant run in the order in which they were planned. */
+  /** Breaks ties: events at the same time run in the order they were scheduled. */
   readonly order: number;
   readonly run: () => void;
 }

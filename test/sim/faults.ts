@@ -1,4 +1,4 @@
-/** What the simulator does to a cluster, and what it counts. Each must occur in a run, or the run has proven less than it says. */
+/** The faults that the simulator injects and counts. A run must cover each of them. */
 export const FAULTS = [
   'loss',
   'duplicate',
@@ -20,7 +20,7 @@ export const FAULTS = [
 ] as const;
 export type Fault = (typeof FAULTS)[number];
 
-/** What is done with a cluster beside harming it: counted in the same way, and as indispensable. */
+/** Normal cluster activity. It is counted like the faults, and a run must cover it too. */
 export const DEEDS = [
   'proposals',
   'acknowledged',
@@ -35,7 +35,7 @@ export const DEEDS = [
   'transfers',
   'snapshots sent',
   'snapshots installed',
-  'log cuts',
+  'log compactions',
   'restarts',
   'inspections',
 ] as const;

@@ -11,12 +11,12 @@ import { inParallel } from './pool';
 import type { SimulationThread } from './pool';
 
 /**
- * Run by `npm run sim:mutants [-- --only TEXT] [--every 1] [--seeds 500] [--steps 20000]`: every planted bug must break an
- * invariant. `--every 7` takes one of seven. `--record` writes down which seeds caught the bugs.
+ * Usage: `npm run sim:mutants [-- --only TEXT] [--every 1] [--seeds 500] [--steps 20000]`. Every mutant must violate an
+ * invariant. `--every 7` runs every seventh mutant. `--record` saves the seeds that caught the mutants.
  */
 interface Verdict {
   readonly mutant: Mutant;
-  /** The seed that broke an invariant. */
+  /** The seed that violated an invariant. */
   readonly caughtBy: number | undefined;
   readonly line: string;
 }
@@ -30,7 +30,7 @@ const { values } = parseArgs({
 const seeds = Number(values.seeds ?? 500);
 const steps = Number(values.steps ?? 20_000);
 
-/** What a seed has shown, whichever simulation ran it. */
+/** The result of one seed, from either simulation. */
 interface Run {
   readonly events: number;
   readonly exceptions: number;
@@ -47,7 +47,7 @@ const runNode: Runner = async (thread, seed, mutant) => ({
   ...(await thread.run('./node/simulation.ts', { seed, milliseconds: USUAL_MS }, mutant)),
 });
 
-/** The seed that caught it when it was recorded comes first, and does so again unless the code took another turn. */
+/** Tries the recorded seed first. It catches the mutant again unless a code change has altered the run. */
 function* seedsFor({ name }: Mutant, caughtBy: CaughtBy): Iterable<number> {
   const known = caughtBy[name];
   if (known !== undefined) yield known;
@@ -63,7 +63,7 @@ async function judge(mutant: Mutant, tried: Iterable<number>, run: (seed: number
       events += outcome.events;
       exceptions += outcome.exceptions;
       const { failure } = outcome;
-      // An exception proves only that something noticed; the invariants have to.
+      // An exception does not count: an invariant has to catch the mutant.
       const thrown =
         failure?.invariant === 'exception' || (failure?.invariant === 'Progress' && outcome.exceptions > 0);
       if (failure === null || thrown) continue;
@@ -95,7 +95,7 @@ async function main(): Promise<void> {
   });
   const caught = verdicts.filter(({ caughtBy }) => caughtBy !== undefined);
   const seconds = ((performance.now() - began) / 1000).toFixed(0);
-  console.log(`${caught.length} of ${verdicts.length} planted bugs caught by an invariant, in ${seconds} s`);
+  console.log(`${caught.length} of ${verdicts.length} mutants caught by an invariant in ${seconds} s`);
   if (caught.length < verdicts.length || verdicts.length === 0) process.exitCode = 1;
   else if (values.record && verdicts.length === all.length)
     writeCaughtBy(Object.fromEntries(caught.map(({ mutant, caughtBy }) => [mutant.name, caughtBy!])));

@@ -4,12 +4,12 @@ import type { Clients } from './clients';
 import type { Cluster } from './cluster';
 import type { Machine } from './machine';
 
-/** Milliseconds: a hundred election timeouts. */
+/** A hundred election timeouts. */
 export const PATIENCE = 10_000;
 
 /**
- * The faults are over and a quorum is healed; up to a minority stays down. A proposal must be committed and applied by
- * every live voter within the bound. Returns how long that took.
+ * Checks liveness after the faults have stopped, with up to a minority still down. Every live voter must commit and
+ * apply a proposal within the timeout. Returns the time that took.
  */
 export function healedProgress(cluster: Cluster, clients: Clients): number {
   const { world } = cluster;
@@ -31,7 +31,7 @@ export function healedProgress(cluster: Cluster, clients: Clients): number {
     ({ id, member, view, database }) =>
       `${id} ${member === null ? 'down' : view.role} term ${view.term} applied ${database.position().index}`,
   );
-  throw new Violation('Progress', `nothing new within ${PATIENCE} ms of calm: ${states.join(', ')}`);
+  throw new Violation('Progress', `no progress within ${PATIENCE} ms after the faults stopped: ${states.join(', ')}`);
 }
 
 function keepSomeDown(cluster: Cluster): void {

@@ -17,7 +17,7 @@ const DIRECTORY = '/log';
 const LOG = { segmentBytes: 8192, frameBytes: 4096 };
 const NOBODY: Configuration = { voters: [], outgoing: [], learners: [], learnersNext: [], autoLeave: false };
 
-/** A computer: its disk and its database outlive the process, and it may be given new ones. */
+/** A simulated machine. Its disk and database outlive the process, and can be replaced. */
 export class Machine implements Surroundings {
   member: Member | null = null;
   id: MemberId;
@@ -25,12 +25,12 @@ export class Machine implements Surroundings {
   database: Database;
   disk: WatchedDisk;
   tickPeriod = TICK;
-  /** Milliseconds that a sync takes at most. */
+  /** The maximum duration of a sync, in milliseconds. */
   diskDelay = 0;
-  /** A bit of the disk was turned over: the log must refuse to start. */
+  /** A bit on the disk was flipped, so the log must fail to open. */
   damaged = false;
   paused = false;
-  /** Stays down until told otherwise. */
+  /** Prevents automatic restarts. */
   down = false;
   private life = 0;
   private incarnation = 0;
@@ -48,14 +48,17 @@ export class Machine implements Surroundings {
     this.replace(formedWith ?? NOBODY);
   }
 
-  /** A new disk and an empty database: another member, which shares nothing with the one before but the node's name. */
+  /**
+   * Installs a new disk and an empty database. The result is a new member that shares only the node name with the old
+   * one.
+   */
   replace(formedWith = NOBODY): void {
     this.stop();
     this.id = memberId(this.name, String.fromCharCode(97 + this.incarnation++));
     this.view = this.world.checker.newMember(this.id);
     const { durable } = this.view;
     this.disk = new WatchedDisk(this.chance.below(2 ** 31), (bytes) => {
-      // Recovery writes again what it has read: that is taken from what it reads.
+      // Ignore writes during recovery: it rewrites what it has read, and the model is rebuilt from the recovered log.
       if (!this.recovering) durable.synced(bytes);
     });
     this.database = new Database(formedWith);
@@ -65,7 +68,7 @@ export class Machine implements Surroundings {
     this.start(log);
   }
 
-  /** One thing happens to the process; whatever work follows from it is done. */
+  /** Runs one event in the process, then all the work that it triggers. */
   happen(work: (member: Member) => void): void {
     const { member } = this;
     if (member === null) return;
@@ -98,7 +101,7 @@ export class Machine implements Surroundings {
     for (const work of waiting) work();
   }
 
-  /** The process is gone; the machine went on, or lost its power too. */
+  /** Kills the process. With `power`, the machine loses power too. */
   crash(power: boolean): void {
     const { counts } = this.world;
     this.stop();
@@ -131,7 +134,7 @@ export class Machine implements Surroundings {
     } finally {
       this.recovering = false;
     }
-    if (this.damaged) throw new Violation('Damage Is Detected', `${this.id} starts on a disk with a bit turned over`);
+    if (this.damaged) throw new Violation('Damage Is Detected', `${this.id} started on a disk with a flipped bit`);
     if (log.tornBytes > 0) this.world.counts['torn-write']++;
     this.world.checker.recovered(this.view, before, log, this.database.position().index);
     this.start(log);
@@ -149,7 +152,7 @@ export class Machine implements Surroundings {
   }
 
   aboutToWrite(installs: boolean): void {
-    // An installation is rare and has many steps: it is cut short more often than chance alone would.
+    // Snapshot installs are rare and have many steps, so interrupt them more often.
     if (installs && this.world.may('power-loss') && this.chance.happens(0.25)) this.disk.dieAfter(this.chance.below(6));
   }
 
@@ -186,7 +189,7 @@ export class Machine implements Surroundings {
     const { life } = this;
     this.world.later(delay, () => {
       if (this.life !== life) return;
-      // The clock of a paused process stands still.
+      // A paused process gets no ticks.
       if (!this.paused) this.happen((member) => member.node.tick());
       if (this.life === life) this.tick(this.tickPeriod);
     });
@@ -210,7 +213,7 @@ export class Machine implements Surroundings {
     this.world.later(this.chance.between(10, 400), () => this.restart());
   }
 
-  /** Refusing is right when the disk is damaged, and only then; an error of the disk itself is no refusal. */
+  /** Refusing to start is correct only if the disk is damaged. An I/O error just leads to another restart. */
   private refusedToStart(error: unknown): void {
     if (!(error instanceof LogDamaged)) {
       if (!(error instanceof Error && 'code' in error)) throw error;
@@ -218,7 +221,7 @@ export class Machine implements Surroundings {
       this.world.later(this.chance.between(10, 200), () => this.restart());
       return;
     }
-    if (!this.damaged) throw new Violation('Acknowledged Is Durable', `${this.id} does not start: ${error.message}`);
+    if (!this.damaged) throw new Violation('Acknowledged Is Durable', `${this.id} failed to start: ${error.message}`);
     this.world.trace(this.id, `refuses to start: ${error.reason}`);
     this.replace();
   }

@@ -8,7 +8,7 @@ import { logStorageContract } from '../../libs/raft/test/log-storage.contract';
 import { MemberStorage } from './member-storage';
 import type { AppliedState } from './member-storage';
 
-/** A state machine that is wherever it is told to be. */
+/** A fake state machine whose position is set by the test. */
 class Standing implements AppliedState {
   syncs = 0;
 
@@ -62,7 +62,7 @@ logStorageContract('the write-ahead log', (from) => {
   };
 });
 
-describe('the log of a member over the write-ahead log', () => {
+describe('MemberStorage', () => {
   const entries: Entry[] = [
     { type: 'no-op', index: 1, term: 1 },
     { type: 'command', index: 2, term: 1, data: Buffer.from('set x') },
@@ -70,11 +70,11 @@ describe('the log of a member over the write-ahead log', () => {
   ];
   const hardState = { term: 1, vote: 'n1#a', commit: 2 };
 
-  it('keeps every kind of entry', () => {
+  it('round-trips every entry type', () => {
     expect(entries.map(toLogEntry).map(fromLogEntry)).toEqual(entries);
   });
 
-  it('comes back after a loss of power with all that was written', () => {
+  it('recovers everything written before a power loss', () => {
     const { storage, reopen } = aStorage();
     storage.write([{ hardState, snapshot: null, entries }]);
     const again = reopen();
@@ -86,7 +86,7 @@ describe('the log of a member over the write-ahead log', () => {
     });
   });
 
-  it('finishes an installation that was cut short after the state machine had the snapshot', () => {
+  it('finishes a snapshot install that was interrupted after the state machine was updated', () => {
     const snapshot = { index: 9, term: 4, configuration: configuration(['n1#a']), data };
     const work = { hardState: { term: 4, vote: null, commit: 9 }, snapshot, entries: [] };
     const outcomes = Array.from({ length: 4 }, (_, operations) => {
@@ -101,7 +101,7 @@ describe('the log of a member over the write-ahead log', () => {
     expect(new Set(outcomes)).toEqual(new Set([3, 9]));
   });
 
-  it('lets its entries go for the mark of an installation only when the state that stands there is durable', () => {
+  it('discards entries for a pending install only after the state at its index is durable', () => {
     const snapshot = { index: 3, term: 1, configuration: configuration(['n1#a']), data };
     const work = { hardState: null, snapshot, entries: [] };
     const { disk, storage, reopen, state } = aStorage();
@@ -110,13 +110,13 @@ describe('the log of a member over the write-ahead log', () => {
     expect(() => storage.write([work])).toThrow();
     expect(reopen().firstIndex()).toBe(1);
     expect(state.syncs).toBe(0);
-    // The installation is given up, and the entries themselves lead to where its mark is.
+    // The install is abandoned, and applying the entries reaches the index of its marker.
     state.install(snapshot);
     expect(reopen().firstIndex()).toBe(4);
     expect(state.syncs).toBe(1);
   });
 
-  it('refuses a state machine that does not belong to the log', () => {
+  it('rejects a state machine that does not match the log', () => {
     const { storage, state, reopen } = aStorage();
     storage.write([{ hardState, snapshot: null, entries }]);
     state.install({ index: 4, term: 1, configuration: formedWith, data });

@@ -4,23 +4,23 @@ import { encodeConfiguration, fromLogEntry, toLogEntry } from '../../libs/raft-n
 import { LogMismatch } from '../../libs/raft-node/src/log-mismatch';
 import type { WriteAheadLog } from '../../libs/raft-node/src/wal/write-ahead-log';
 
-/** What the storage of a group's log asks of the state machine behind it. */
+/** The state machine interface that the log storage depends on. */
 export interface AppliedState {
-  /** Where the state machine stands, with the configuration in effect there. */
+  /** The applied position and the configuration in effect there. */
   position(): Position & { readonly configuration: Configuration };
-  /** A snapshot of the state as it stands, or null when none can be given now. */
+  /** A snapshot of the current state, or null if none is available right now. */
   snapshot(): Snapshot | null;
   /** Replaces the state. Durable when it returns. */
   install(snapshot: Snapshot): void;
-  /** Makes the position durable. Where the state machine stands after a restart need not be: it may fall back again. */
+  /** Makes the position durable. The position read after a restart is not necessarily durable and may still be lost. */
   sync(): void;
 }
 
 export type Write = Pick<Ready, 'hardState' | 'snapshot' | 'entries'>;
 
 /**
- * The log of one member: read from memory, written to the write-ahead log first. The state machine is the other half of
- * what a member keeps: it holds what was cut from the log, and the configuration that the rest of the log starts from.
+ * A member's log. Reads come from memory, and writes go to the write-ahead log first. The state machine stores the rest
+ * of the member's state: the compacted entries, and the configuration that the remaining log starts from.
  */
 export class MemberStorage extends LogCache {
   private constructor(
@@ -31,18 +31,19 @@ export class MemberStorage extends LogCache {
     this.giveSnapshot = () => state.snapshot();
   }
 
-  /** Reads a recovered log. Finishes an installation that was interrupted after the state machine had its snapshot. */
+  /** Loads a recovered log. Finishes a snapshot install that was interrupted after the state machine was updated. */
   static open(log: WriteAheadLog, state: AppliedState): MemberStorage {
     const { installing } = log;
     const { index, term, configuration } = state.position();
     if (installing !== null && installing.index === index) {
-      // A mark can outlive its installation, and entries can lead to its index: the log may go only when that is durable.
+      // A marker can outlive an abandoned install, and normal entries can then reach its index. Make the state durable
+      // before discarding the log.
       state.sync();
       log.endInstall(installing.index, installing.term);
     }
     if (index > log.lastIndex || index < log.firstIndex - 1) {
       throw new LogMismatch(
-        `The log holds entries ${log.firstIndex} to ${log.lastIndex}, the state machine has applied ${index}.`,
+        `The log has entries ${log.firstIndex} to ${log.lastIndex}, but the state machine has applied ${index}.`,
       );
     }
     const base = { index: log.firstIndex - 1, term: log.termAt(log.firstIndex - 1) ?? 0 };
@@ -53,7 +54,7 @@ export class MemberStorage extends LogCache {
     return storage;
   }
 
-  /** Makes the work of one or more Readys durable, in order, with one sync unless a snapshot is among them. */
+  /** Persists one or more Readys in order, with a single sync unless they include a snapshot. */
   write(work: readonly Write[]): void {
     for (const { hardState, snapshot, entries } of work) {
       if (hardState !== null) this.log.append([], { term: hardState.term, vote: hardState.vote });
@@ -67,14 +68,14 @@ export class MemberStorage extends LogCache {
     }
   }
 
-  /** Everything up to `index` is durable in the state machine: the log may forget it. */
+  /** Compacts the log up to `index`, which must be durable in the state machine. */
   release(index: number): void {
     if (index < this.firstIndex()) return;
     this.cut(index, this.state.position());
     this.log.cutPrefix(index);
   }
 
-  /** The mark comes first: a state machine that stands ahead of its log is otherwise a lost log. */
+  /** Writes the marker first. Without it, a state machine ahead of its log would look like a lost log. */
   private install(snapshot: Snapshot): void {
     const { index, term } = snapshot;
     this.log.beginInstall({ index, term, configuration: encodeConfiguration(snapshot.configuration) });

@@ -6,21 +6,21 @@ import type { Database } from './database';
 import { MemberStorage } from './member-storage';
 import type { World } from './world';
 
-/** What a member asks of the machine it runs on. */
+/** The services that a member needs from its machine. */
 export interface Surroundings {
   readonly world: World;
   send(message: Message): void;
-  /** Runs in this life of the process, or not at all. */
+  /** Schedules work. It is dropped if the process dies first. */
   later(delay: number, work: () => void): void;
-  /** How long the disk, or the database, takes now. */
+  /** The current latency of the disk or the database. */
   delay(of: 'disk' | 'database'): number;
-  /** The disk is about to be written, perhaps with a snapshot. */
+  /** Called before each disk write. `installs` is true if it includes a snapshot. */
   aboutToWrite(installs: boolean): void;
 }
 
 /**
- * One process: the real core over the real log, and a driver as a real one works. Messages leave while the write they
- * belong to waits; writes that gather meanwhile share a sync; entries are applied by and by.
+ * One process: the real Raft core and log, with a driver that behaves like the real one. Messages are sent while their
+ * write is pending, writes queued in the meantime share a sync, and entries are applied asynchronously.
  */
 export class Member {
   readonly node: RawNode;
@@ -65,19 +65,19 @@ export class Member {
     return proposal;
   }
 
-  /** `done` hears where the state machine stood when the read was served; null when the read has to be asked again. */
+  /** Calls `done` with the applied index at which the read was served, or null if the read must be retried. */
   read(done: (saw: number | null) => void): void {
     const asked = this.node.readIndex();
     if (asked.ok) this.reads.set(asked.id, done);
     else done(null);
   }
 
-  /** Does the work that the core has, until it has none. */
+  /** Processes Readys until there are none left. */
   drain(): void {
     while (this.node.hasReady()) this.carryOut(this.node.ready());
   }
 
-  /** The log lets go of what the database holds durably, but for the last `keep` entries of it. */
+  /** Compacts the entries that are durable in the database, except for the last `keep`. */
   cutLog(keep: number): boolean {
     const index = this.database.durableIndex - keep;
     if (index < this.storage.firstIndex()) return false;
@@ -105,7 +105,7 @@ export class Member {
   private startWriting(): void {
     if (this.writing || this.writes.length === 0) return;
     this.writing = true;
-    // What comes while the disk works waits for the next turn.
+    // Writes that arrive while the disk is busy wait for the next batch.
     const work = this.writes;
     this.writes = [];
     this.around.later(this.around.delay('disk'), () => {
@@ -174,9 +174,9 @@ export class Member {
     const parts: string[] = [];
     if (softState !== null) parts.push(`is ${softState.role}, leader ${softState.leader ?? 'unknown'}`);
     if (hardState !== null) parts.push(`term ${hardState.term} vote ${hardState.vote} commit ${hardState.commit}`);
-    if (snapshot !== null) parts.push(`takes the snapshot at ${snapshot.index}/${snapshot.term}`);
+    if (snapshot !== null) parts.push(`installs the snapshot at ${snapshot.index}/${snapshot.term}`);
     if (entries.length > 0) parts.push(`appends ${entries.map(({ index, term }) => `${index}/${term}`).join(' ')}`);
-    if (committed.length > 0) parts.push(`may apply to ${committed.at(-1)!.index}`);
+    if (committed.length > 0) parts.push(`may apply up to ${committed.at(-1)!.index}`);
     if (parts.length > 0) this.around.world.trace(this.id, parts.join('; '));
   }
 }

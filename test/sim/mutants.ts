@@ -1,4 +1,7 @@
-/** A planted bug: one text of one source file, replaced while a simulation loads it. Nothing of it is in production code. */
+/**
+ * A deliberate bug: a text replacement in one source file, applied while a simulation loads it. Production code is
+ * never modified.
+ */
 export interface Mutant {
   readonly name: string;
   readonly file: string;
@@ -25,13 +28,13 @@ export const MUTANTS: readonly Mutant[] = [
     replace: 'if (hardState !== null && snapshot !== null) this.log.append(',
   },
   {
-    name: 'promises leave before the sync',
+    name: 'votes and acknowledgements sent before the sync',
     file: core('raft-state'),
     find: 'this.untilDurable.push(message);',
     replace: 'if (message.to === this.id) this.untilDurable.push(message); else this.outbox.push(message);',
   },
   {
-    name: 'the driver says persisted before the sync',
+    name: 'the driver reports persistence before the sync',
     file: driver,
     find: 'this.storage.write(work);\n',
     replace: 'this.node.markPersisted(work.at(-1)!.receipt!); this.drain(); this.storage.write(work);\n',
@@ -43,7 +46,7 @@ export const MUTANTS: readonly Mutant[] = [
     replace: 'active.file.writeAt(this.end, frame);',
   },
   {
-    name: 'an old term’s entry committed by counting',
+    name: 'an entry from an old term committed by counting replicas',
     file: core('commit'),
     find: 'if (index <= raft.log.committed || index < raft.leadsFrom) return;',
     replace: 'if (index <= raft.log.committed) return;',
@@ -73,7 +76,7 @@ export const MUTANTS: readonly Mutant[] = [
     replace: 'return Math.ceil(size / 2);',
   },
   {
-    name: 'a member on its way out counted in the incoming half',
+    name: 'an outgoing voter counted in the incoming majority',
     file: core('quorum'),
     find: 'return Math.min(majorityIndex(of.voters, acked), majorityIndex(of.outgoing, acked));',
     replace:
@@ -94,7 +97,7 @@ export const MUTANTS: readonly Mutant[] = [
       "return Math.min(majorityIndex([...of.voters, ...('learners' in of ? (of.learners as string[]) : [])], acked), majorityIndex(of.outgoing, acked));",
   },
   {
-    name: 'a configuration counts only once committed, the commit index being lost',
+    name: 'a configuration takes effect only once committed',
     file: core('raft-state'),
     find: 'return this.history.latest;',
     replace: 'return this.history.at(this.log.committed) ?? this.history.latest;',
@@ -124,13 +127,13 @@ export const MUTANTS: readonly Mutant[] = [
     replace: 'const free = raft.leader === null;',
   },
   {
-    name: 'the log of a candidate not compared',
+    name: 'the candidate’s log not compared',
     file: core('log'),
     find: 'return lastTerm > term || (lastTerm === term && lastIndex >= this.lastIndex());',
     replace: 'return true;',
   },
   {
-    name: 'the log of a candidate compared by length alone',
+    name: 'the candidate’s log compared by length only',
     file: core('log'),
     find: 'return lastTerm > term || (lastTerm === term && lastIndex >= this.lastIndex());',
     replace: 'return term >= 0 && lastIndex >= this.lastIndex();',
@@ -142,7 +145,7 @@ export const MUTANTS: readonly Mutant[] = [
     replace: '}\n    this.setLeader(null);',
   },
   {
-    name: 'appends accepted without comparing the entry before',
+    name: 'appends accepted without checking the previous entry',
     file: core('follower'),
     find: 'if (!log.matches(prevIndex, prevTerm)) {',
     replace: 'if (prevIndex > log.lastIndex()) {',
@@ -154,25 +157,25 @@ export const MUTANTS: readonly Mutant[] = [
     replace: 'while (same < entries.length && entries[same]!.index <= this.lastIndex()) same++;',
   },
   {
-    name: 'heartbeats carry the commit index beyond what matched',
+    name: 'heartbeats carry a commit index beyond the match index',
     file: core('replication'),
     find: 'const commit = Math.min(progress.match, raft.log.committed);',
     replace: 'const commit = Math.min(Math.max(progress.match, progress.next - 1), raft.log.committed);',
   },
   {
-    name: 'a stale answer of an earlier term accepted',
+    name: 'a stale response from an earlier term accepted',
     file: core('raft'),
     find: 'if (message.term < raft.term) {',
     replace: "if (message.term < raft.term && message.type !== 'append-response') {",
   },
   {
-    name: 'a stale vote of an earlier term counted',
+    name: 'a stale vote from an earlier term counted',
     file: core('raft'),
     find: 'if (message.term < raft.term) {',
     replace: "if (message.term < raft.term && message.type !== 'vote-response') {",
   },
   {
-    name: 'answers of an earlier incarnation counted',
+    name: 'responses from an earlier incarnation counted',
     file: core('acknowledgement'),
     find: 'const progress = raft.progress.get(message.from);\n  if (progress === undefined) return;\n  progress.recentActive = true;\n  raft.dirty = true;\n  if (message.reject) {',
     replace:
@@ -191,7 +194,7 @@ export const MUTANTS: readonly Mutant[] = [
     replace: '',
   },
   {
-    name: 'apply before the own sync',
+    name: 'apply before the local sync',
     file: core('log'),
     find: 'const hi = Math.min(this.committed, this.stableIndex()) + 1;',
     replace: 'const hi = this.committed + 1;',
@@ -209,7 +212,7 @@ export const MUTANTS: readonly Mutant[] = [
     replace: 'this',
   },
   {
-    name: 'an answer to an earlier read round counts for the newest',
+    name: 'a response to an earlier read round counts for the latest',
     file: core('read-index'),
     find: 'if (round > (this.acked.get(member) ?? 0)) this.acked.set(member, round);',
     replace: 'if (round >= 0) this.acked.set(member, this.nextRound - 1);',
@@ -227,25 +230,25 @@ export const MUTANTS: readonly Mutant[] = [
     replace: 'const ready = this.confirmedReads;',
   },
   {
-    name: 'the log cut above what the database holds durably',
+    name: 'the log compacted beyond the database’s durable index',
     file: driver,
     find: 'const index = this.database.durableIndex - keep;',
     replace: 'const index = this.database.position().index - keep;',
   },
   {
-    name: 'a snapshot in the database before its mark is in the log',
+    name: 'a snapshot installed before its marker is in the log',
     file: storage,
     find: 'this.log.sync();\n    this.state.install(snapshot);',
     replace: 'this.state.install(snapshot);\n    this.log.sync();',
   },
   {
-    name: 'an interrupted installation not finished',
+    name: 'an interrupted snapshot install not finished',
     file: storage,
     find: 'if (installing !== null && installing.index === index) {',
     replace: 'if (installing !== null && installing.index > index) {',
   },
   {
-    name: 'a snapshot of the future: its index one too high',
+    name: 'a snapshot index that is one too high',
     file: 'test/sim/database.ts',
     find: 'return { index, term, configuration, data };',
     replace: 'return { index: index + 1, term, configuration, data };',
@@ -264,7 +267,7 @@ export const MUTANTS: readonly Mutant[] = [
       "if (typeof frame === 'string' || (offset > 0 && readFrame(bytes, frame.end) === 'no-header')) return undefined;",
   },
   {
-    name: 'recovery cuts what is damaged as if it were torn',
+    name: 'recovery truncates corruption as if it were a torn write',
     file: node('wal/recovery'),
     find: "if (tail.kind === 'damaged') throw new LogDamaged(path, offset, tail.reason);",
     replace: "if (tail.kind === 'damaged') return 0;",

@@ -6,7 +6,10 @@ import { CALM } from './network';
 import type { Weather } from './network';
 import { TICK } from './world';
 
-/** Does harm, then lets things settle, over and over: bugs show where trouble meets recovery. */
+/**
+ * Alternates between injecting faults and letting the cluster recover, because bugs tend to appear where the two
+ * overlap.
+ */
 export class Nemesis {
   private readonly chance: Chance;
   private busy = true;
@@ -25,7 +28,7 @@ export class Nemesis {
     this.next();
   }
 
-  /** Everything is as it should be from now on, whatever was planned. */
+  /** Heals all faults and cancels the scheduled ones. */
   stop(): void {
     this.busy = false;
     this.cluster.network.weather = CALM;
@@ -90,7 +93,7 @@ export class Nemesis {
     }
   }
 
-  /** More often than not the leader: it has the most to lose. */
+  /** Prefers the leader, where faults have the most impact. */
   private victim(): Machine {
     const leader = this.cluster.leader();
     if (leader !== undefined && this.chance.happens(0.5)) return leader;
@@ -144,7 +147,7 @@ export class Nemesis {
   }
 
   private powerLoss(victim: Machine): void {
-    // Everything fails at once now and then: only what was synced is left.
+    // Sometimes all machines fail at once, so only synced data survives.
     const all = this.chance.happens(0.1);
     for (const machine of all ? this.cluster.machines : [victim]) {
       if (machine.member === null) continue;
@@ -161,7 +164,7 @@ export class Nemesis {
 
   private startLater(victim: Machine): void {
     this.cluster.world.later(this.chance.between(10, 600), () => {
-      // A start can be cut short as well, and the next one has to cope with what it left.
+      // Startup can be interrupted too, and the next start has to handle what it left behind.
       if (this.busy && victim.member === null && this.chance.happens(0.15)) victim.disk.dieAfter(this.chance.below(4));
       victim.restart();
     });
@@ -188,13 +191,13 @@ export class Nemesis {
     this.plan(this.chance.between(200, 1500), () => (victim.diskDelay = 4));
   }
 
-  /** No fault but work of every day: the database makes things durable, the log lets them go. */
+  /** Routine maintenance, not a fault: checkpoints the database and compacts the log. */
   private keepHouse(machine: Machine): void {
     this.cluster.world.later(this.chance.wait(150), () => {
       if (this.chance.happens(0.6)) machine.database.checkpoint();
       const keep = this.chance.pick([0, 5, 40, 200])!;
       machine.happen((member) => {
-        if (member.cutLog(keep)) this.cluster.world.counts['log cuts']++;
+        if (member.cutLog(keep)) this.cluster.world.counts['log compactions']++;
       });
       this.keepHouse(machine);
     });

@@ -4,7 +4,7 @@ import type { Chance } from './chance';
 import { describeMessage } from './describe-message';
 import type { World } from './world';
 
-/** How likely each misfortune is for one message. */
+/** The probability of each fault, per message. */
 export interface Weather {
   readonly loss: number;
   readonly duplicate: number;
@@ -16,7 +16,7 @@ export const CALM: Weather = { loss: 0, duplicate: 0, reorder: 0, delay: 0 };
 
 export type Outcome = 'arrived' | 'lost';
 
-/** Links between nodes: in order and quick, until the weather or a cut says otherwise. */
+/** The links between nodes. Delivery is fast and in order unless faults or a partition interfere. */
 export class Network {
   weather = CALM;
   private readonly chance: Chance;
@@ -30,7 +30,7 @@ export class Network {
     this.chance = world.chance.fork();
   }
 
-  /** `done` hears, when that is known, what became of the message. */
+  /** Calls `done` once the message has arrived or is known to be lost. */
   send(message: Message, done?: (outcome: Outcome) => void): void {
     const { world, chance, weather } = this;
     const link = linkOf(nodeOf(message.from), nodeOf(message.to));

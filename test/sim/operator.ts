@@ -4,7 +4,7 @@ import type { Chance } from './chance';
 import type { Cluster } from './cluster';
 import type { Machine } from './machine';
 
-/** Adds, promotes, demotes, removes and replaces members, and hands leadership over, one thing at a time. */
+/** Adds, promotes, demotes, removes and replaces members, and transfers leadership, one operation at a time. */
 export class Operator {
   private readonly chance: Chance;
   private busy = true;
@@ -43,13 +43,14 @@ export class Operator {
     leader.happen((member) => {
       if (!member.node.transferLeadership(to).ok) return;
       this.cluster.world.counts.transfers++;
-      this.cluster.world.trace(leader.id, `is asked to hand over to ${to}`);
+      this.cluster.world.trace(leader.id, `starts a leadership transfer to ${to}`);
     });
   }
 
   private change(leader: Machine): void {
     const { world } = this.cluster;
-    // Decided when the leader takes it up, which after a pause is later: a member may have been lost meanwhile.
+    // Choose the change when the leader handles it. After a pause that is later, and a member may have been lost in the
+    // meantime.
     leader.happen((member) => {
       const { configuration } = leader.view;
       const lost = membersOf(configuration).find((id) => this.cluster.machineOf(id) === undefined);
@@ -58,7 +59,7 @@ export class Operator {
       world.counts['membership changes']++;
       if (isJoint(member.node.status().configuration)) world.counts['joint changes']++;
       if (lost !== undefined) world.counts['members replaced']++;
-      if (world.tracing) world.trace(leader.id, `is asked for ${JSON.stringify(change)}`);
+      if (world.tracing) world.trace(leader.id, `proposes ${JSON.stringify(change)}`);
     });
   }
 
@@ -71,7 +72,7 @@ export class Operator {
     return { type: 'change', changes, transition };
   }
 
-  /** The member that came in its place begins as a learner, whatever the lost one was. */
+  /** The replacement always starts as a learner, whatever the lost member's role was. */
   private replacement(lost: MemberId): MembershipChange {
     const successor = this.cluster.machines.find(({ id, name }) => id !== lost && lost.startsWith(`${name}#`))!;
     const changes: MemberChange[] = [
@@ -83,7 +84,7 @@ export class Operator {
 
   private someChanges({ voters, learners }: Configuration): MemberChange[] {
     const { chance, cluster } = this;
-    // With a voter lost for ever, another one less could leave no majority.
+    // With one voter permanently lost, removing another could leave no majority.
     if (cluster.lostVoters().length > 0) return [];
     const target = cluster.world.options.nodes;
     const sound = cluster.machines.filter(({ damaged }) => !damaged);
@@ -102,12 +103,12 @@ export class Operator {
     return mayShrink ? [out] : [];
   }
 
-  /** A node that was removed for good may be set up anew; its messages of before are still under way. */
+  /** Reuses the machine of a removed member, whose old messages may still be in flight. */
   private reuseSpare(): void {
     if (!this.chance.happens(0.3)) return;
     const machine = this.chance.pick(this.cluster.machines.filter((one) => this.cluster.isSpare(one)));
     if (machine === undefined) return;
-    this.cluster.world.trace(machine.id, 'is set up anew');
+    this.cluster.world.trace(machine.id, 'is reset as a new member');
     machine.replace();
   }
 }

@@ -6,13 +6,16 @@ import type { NodeOutcome } from './node/simulation';
 import type { Outcome } from './simulation';
 import type { WorldOptions } from './world';
 
-/** Sources with a function `simulate`, and what it takes and answers: a group of nodes, or the many lives of one. */
+/**
+ * The modules that export `simulate`, with its options and result: the cluster simulation and the single-node
+ * simulation.
+ */
 interface Programs {
   readonly './simulation.ts': { readonly options: Omit<WorldOptions, 'trace'>; readonly outcome: Outcome };
   readonly './node/simulation.ts': { readonly options: Omit<SceneOptions, 'trace'>; readonly outcome: NodeOutcome };
 }
 
-/** A thread that runs one seed after another. Its modules are its own: a planted bug stays in it. */
+/** A worker thread that runs seeds one after another. It has its own module cache, so a mutant does not leak out. */
 export class SimulationThread {
   private worker: Worker | undefined;
 
@@ -28,7 +31,7 @@ export class SimulationThread {
         resolve(outcome);
       };
       const failed = (error: unknown): void => {
-        // An error ends the thread; the next run gets a new one.
+        // An error terminates the thread. The next run starts a new one.
         this.worker = undefined;
         reject(error instanceof Error ? error : new Error(String(error)));
       };
@@ -43,7 +46,7 @@ export class SimulationThread {
   }
 }
 
-/** Runs `work` for every item, on so many threads at a time. */
+/** Runs `work` for every item, on up to `threads` threads. */
 export async function inParallel<T>(
   items: Iterable<T>,
   threads: number,

@@ -1,6 +1,6 @@
 /**
- * Loads the TypeScript of the libraries and of the simulator as it is, through swc: what runs is what is in the tree.
- * A planted bug replaces a text in one source file while it is loaded; the text must stand there exactly once.
+ * Loads the TypeScript sources of the libraries and the simulator through swc, so no build is needed. A mutant replaces
+ * text in one source file as it loads. The text must occur exactly once.
  */
 const { readFileSync } = require('node:fs');
 const Module = require('node:module');
@@ -10,7 +10,7 @@ const { transformSync } = require('@swc/core');
 const root = join(__dirname, '..', '..');
 const { exclude: _, $schema: __, ...options } = JSON.parse(readFileSync(join(root, '.swcrc'), 'utf8'));
 options.jsc.baseUrl = root;
-/** The sources without a bug: each is translated once, however many bugs a thread plants. */
+/** Caches unmodified sources, so each is compiled once however many mutants a thread runs. */
 const translated = new Map();
 let mutant = null;
 
@@ -31,11 +31,11 @@ Module._extensions['.ts'] = (module, filename) => {
 function withBug(source) {
   const parts = source.split(mutant.find);
   if (parts.length !== 2)
-    throw new Error(`mutant "${mutant.name}": ${parts.length - 1} places in ${mutant.file}, not 1`);
+    throw new Error(`mutant "${mutant.name}": expected 1 match in ${mutant.file}, found ${parts.length - 1}`);
   return parts.join(mutant.replace);
 }
 
-/** Loads a program and all its sources anew, with this bug or with none; packages stay loaded. */
+/** Reloads a program and all its sources, with the given mutant or none. Packages stay cached. */
 exports.load = (program, bug) => {
   mutant = bug;
   for (const filename of Object.keys(require.cache)) if (filename.endsWith('.ts')) delete require.cache[filename];

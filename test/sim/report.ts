@@ -5,10 +5,10 @@ import { addCounts, DEEDS, FAULTS, noCounts } from './faults';
 import type { Outcome } from './simulation';
 import { FEWEST_ELECTIONS } from './simulation';
 
-/** What a seed must have seen to count for anything, in a run of the usual length with all faults. */
+/** The minimum number of events per seed in a full-length run with all faults. */
 const FEWEST_EVENTS = 20_000;
 
-/** So many seeds, and nothing that can happen is left to luck. */
+/** With this many seeds, every fault and activity is expected to occur. */
 const SEEDS_FOR_ALL = 100;
 
 export class Totals {
@@ -18,7 +18,7 @@ export class Totals {
   events = 0;
   milliseconds = 0;
   longestRecovery = 0;
-  /** Of the seeds without a violation; a violation ends its seed early. */
+  /** The seeds without a violation. A violation ends its seed early. */
   private readonly sound: Outcome[] = [];
 
   add(outcome: Outcome): void {
@@ -31,7 +31,7 @@ export class Totals {
     this.longestRecovery = Math.max(this.longestRecovery, outcome.recovery);
   }
 
-  /** The seed that has seen the least of something. */
+  /** The outcome with the lowest value of `of`. */
   fewest(of: (outcome: Outcome) => number): Outcome | undefined {
     let found = this.sound[0];
     for (const outcome of this.sound) if (of(outcome) < of(found!)) found = outcome;
@@ -47,7 +47,7 @@ export interface Report {
   readonly passed: boolean;
 }
 
-/** What a run has seen, and whether it has seen enough to prove anything. */
+/** Summarizes a run and decides whether its coverage is sufficient. */
 export function report(given: Arguments, totals: Totals, seconds: number): Report {
   const { counts, failed } = totals;
   const shortcomings = [...belowMinimum(given, totals), ...neverHappened(given, totals)];
@@ -57,7 +57,7 @@ export function report(given: Arguments, totals: Totals, seconds: number): Repor
     `faults: ${list(counts, given.faults)}`,
     list(counts, DEEDS),
     `violations ${failed.length}`,
-    ...shortcomings.map((what) => `${what}: this run has proven less than it should`),
+    ...shortcomings.map((what) => `${what}: insufficient coverage`),
     ...notJudged(given),
   ];
   if (given.seeds === 1) lines.push(...failed.map((outcome) => failureText(given, outcome)));
@@ -76,7 +76,7 @@ function eachSeed(totals: Totals): string[] {
   const [events, elections] = [totals.fewest(eventsOf)?.events, totals.fewest(electionsOf)?.counts.elections];
   if (events === undefined) return [];
   return [
-    `each seed: at least ${events} events and ${elections} elections; healed, at most ${totals.longestRecovery} ms to progress everywhere`,
+    `each seed: at least ${events} events and ${elections} elections; recovery took at most ${totals.longestRecovery} ms`,
   ];
 }
 
@@ -96,7 +96,7 @@ function belowMinimum(given: Arguments, totals: Totals): string[] {
   return found;
 }
 
-/** Without some of the faults there may be nothing to restart or to replace: then only the faults asked for must occur. */
+/** With some faults disabled there may be nothing to restart or replace, so only the selected faults must occur. */
 function neverHappened(given: Arguments, { counts }: Totals): string[] {
   if (isShort(given) || given.seeds < SEEDS_FOR_ALL) return [];
   const wanted: readonly (Fault | Deed)[] = isTame(given) ? given.faults : [...given.faults, ...DEEDS];
@@ -104,16 +104,17 @@ function neverHappened(given: Arguments, { counts }: Totals): string[] {
   return missing.length > 0 ? [`never happened: ${missing.join(', ')}`] : [];
 }
 
-/** Says what a run was not held to, and why. */
+/** Lists the coverage checks that were skipped, and why. */
 function notJudged(given: Arguments): string[] {
-  const perSeed = `at least ${FEWEST_EVENTS} events and ${FEWEST_ELECTIONS} elections a seed`;
+  const perSeed = `at least ${FEWEST_EVENTS} events and ${FEWEST_ELECTIONS} elections per seed`;
   const every = 'every fault at least once';
   if (isShort(given))
-    return [`not judged by ${perSeed}, ${every}: ${given.steps} steps are fewer than ${FEWEST_EVENTS}`];
+    return [`skipped the checks for ${perSeed}, ${every}: ${given.steps} steps are fewer than ${FEWEST_EVENTS}`];
   const lines: string[] = [];
-  if (isTame(given)) lines.push(`not judged by ${FEWEST_ELECTIONS} elections a seed: some faults are left out`);
+  if (isTame(given))
+    lines.push(`skipped the check for ${FEWEST_ELECTIONS} elections per seed: some faults are disabled`);
   if (given.seeds < SEEDS_FOR_ALL) {
-    lines.push(`not judged by ${every}: ${given.seeds} of the ${SEEDS_FOR_ALL} seeds that takes`);
+    lines.push(`skipped the check for ${every}: ran ${given.seeds} of the required ${SEEDS_FOR_ALL} seeds`);
   }
   return lines;
 }

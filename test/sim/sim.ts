@@ -5,7 +5,7 @@ import { failureText, report, Totals } from './report';
 import type { Outcome } from './simulation';
 import { simulate } from './simulation';
 
-/** Run by `npm run sim`; see `arguments.ts` for what it takes. */
+/** The entry point of `npm run sim`. See `arguments.ts` for the options. */
 async function main(): Promise<void> {
   const given = understood(readArguments, USAGE);
   if (given === undefined) return;

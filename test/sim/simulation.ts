@@ -15,7 +15,7 @@ export interface Outcome {
   readonly counts: Counts;
   readonly exceptions: number;
   readonly hash: string;
-  /** How long the healed cluster took to commit and apply everywhere. */
+  /** How long the cluster took to commit and apply on every voter after the faults stopped. */
   readonly recovery: number;
   readonly failure: { readonly invariant: string; readonly detail: string } | null;
 }
@@ -23,7 +23,7 @@ export interface Outcome {
 const INSPECT_EVERY = 5000;
 export const FEWEST_ELECTIONS = 5;
 
-/** One life of a cluster. Everything follows from the options. */
+/** Simulates one cluster. The result depends only on the options. */
 export function simulate(options: WorldOptions): Outcome {
   const cluster = new Cluster(options);
   const { world } = cluster;
@@ -57,12 +57,12 @@ export function simulate(options: WorldOptions): Outcome {
   return { seed: options.seed, events, milliseconds: now, counts, exceptions, hash, recovery, failure };
 }
 
-/** A quiet seed goes on until it has seen some, up to four times its length. */
+/** A seed with too few elections runs longer, up to four times its normal length. */
 function fewElections({ world }: Cluster): boolean {
   return world.checker.elections < FEWEST_ELECTIONS && world.events < 4 * world.options.steps;
 }
 
-/** As if everything crashed now, with nothing kept that was not synced: the real recovery reads every disk. */
+/** Runs the real recovery code on every disk, as if all machines crashed now and lost their unsynced data. */
 function inspect(cluster: Cluster): void {
   for (const machine of cluster.machines) {
     if (machine.damaged || machine.member === null) continue;

@@ -5,11 +5,11 @@ import type { Chance } from './chance';
 interface Image {
   durable: Buffer;
   unsynced: { readonly position: number; readonly bytes: Buffer }[];
-  /** Where the last write began: the last batch of a log's last segment. */
+  /** The offset of the last write. In a log's last segment, that is the start of the last batch. */
   lastWrite: number;
 }
 
-/** The simulated disk, with a second account of what on it is durable: the bytes of each file as its syncs left them. */
+/** Wraps the simulated disk and independently tracks the durable bytes of each file, as of its last sync. */
 export class WatchedDisk implements FileSystem {
   private readonly inner: SimulatedDisk;
   private names = new Map<string, Image>();
@@ -89,7 +89,7 @@ export class WatchedDisk implements FileSystem {
     return unsynced;
   }
 
-  /** Turns a bit over, anywhere before the last batch. False when there is nothing there yet. */
+  /** Flips a random bit before the last batch. Returns false if there is nothing to flip yet. */
   flipBit(chance: Chance): boolean {
     const paths = [...this.names.keys()].filter((path) => path.endsWith('.wal')).sort();
     const path = chance.pick(paths);
@@ -103,7 +103,7 @@ export class WatchedDisk implements FileSystem {
     return true;
   }
 
-  /** A disk with nothing but what is durable now, as after a crash that loses all that can be lost. */
+  /** A copy of the disk with only the durable data, as after a worst-case crash. */
   asIfCrashed(): FileSystem {
     const copy = new SimulatedDisk({ seed: 0 });
     for (const [path, image] of this.durableNames) {
@@ -129,7 +129,8 @@ export class WatchedDisk implements FileSystem {
         try {
           file.sync();
         } catch (error) {
-          // A sync that fails at the disk leaves nothing certain; one that the process did not live to make changes nothing.
+          // A failed sync leaves the pending writes undefined. A sync that never ran because the process died changes
+          // nothing.
           if (!String(error).includes('ESHUTDOWN')) image.unsynced = [];
           throw error;
         }

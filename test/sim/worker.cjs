@@ -1,4 +1,4 @@
-/** The thread of a simulation: it runs whatever it is told to, and loads the sources anew for each planted bug. */
+/** A simulation worker thread. Runs the requested program, and reloads the sources for each mutant. */
 const { parentPort } = require('node:worker_threads');
 const { load } = require('./register.cjs');
 

@@ -7,23 +7,26 @@ import { FAULTS, noCounts } from './faults';
 
 export interface WorldOptions {
   readonly seed: number;
-  /** Voters at the beginning; two more nodes stand by. */
+  /** The initial number of voters. There are also two spare nodes. */
   readonly nodes: 3 | 5;
-  /** Events before everything is healed. */
+  /** The number of events before all faults are healed. */
   readonly steps: number;
   readonly faults?: readonly Fault[];
-  /** With a planted bug a member may throw anything: then it dies and starts again, and the invariants have to tell. */
+  /**
+   * A mutant can make a member throw anything. With this option the member crashes and restarts, and the invariants
+   * have to catch the bug.
+   */
   readonly survivesExceptions?: boolean;
   readonly trace?: (line: string) => void;
 }
 
-/** Members of one cluster are set up alike; every seed has a set-up of its own. */
+/** All members of a cluster share these options. They vary by seed. */
 export type CoreOptions = Omit<RaftOptions, 'id' | 'storage' | 'random' | 'applied'>;
 
 /** Milliseconds of simulated time. */
 export const TICK = 10;
 
-/** Time, chance, the books and the invariants: what every part of a simulation shares. */
+/** The state shared by all parts of a simulation: time, randomness, counters and the invariant checker. */
 export class World {
   now = 0;
   events = 0;
@@ -58,7 +61,7 @@ export class World {
     this.queue.add(this.now + delay, run);
   }
 
-  /** Runs the next event. False when there is none. */
+  /** Runs the next event. Returns false if there is none. */
   step(): boolean {
     const event = this.queue.removeFirst();
     if (event === undefined) return false;
@@ -72,7 +75,7 @@ export class World {
     this.options.trace?.(`${String(this.now).padStart(7)} ms  ${who.padEnd(6)} ${what}`);
   }
 
-  /** Everything that happens leaves its mark: two runs are the same run when the marks are. */
+  /** Mixes a value into the fingerprint. Identical runs have the same fingerprint. */
   mark(value: number): void {
     this.fingerprint = (Math.imul(this.fingerprint ^ value, 0x9e3779b1) + this.now) | 0;
   }
@@ -82,7 +85,7 @@ export class World {
   }
 }
 
-/** Limits so small that every one of them is met. */
+/** Limits small enough that each one is reached. */
 function someOptions(chance: Chance): CoreOptions {
   const maxSizePerMsg = chance.between(200, 4000);
   return {

@@ -20,7 +20,7 @@ beforeAll(async () => {
   changesets = new Changesets(world, schema);
 });
 
-/** All pages, of two records each. */
+/** Reads all matching records, two per page. */
 async function recordsOf(session: Pick<Session, 'accessToken'>, filter: string): Promise<readonly Found[]> {
   const found: Found[] = [];
   for (let cursor = ''; ;) {
@@ -34,8 +34,8 @@ async function recordsOf(session: Pick<Session, 'accessToken'>, filter: string):
 const outcomesOf = (records: readonly Found[]): readonly string[] =>
   records.map(({ command, outcome }) => `${command.split('@', 1)[0]} ${outcome}`);
 
-describe('the audit trail of one config', () => {
-  it('has what was done to it, alone or with others, and what was refused, and nothing of its namesakes', async () => {
+describe('the audit log filtered by config', () => {
+  it('includes direct, changeset and rejected changes, but not those of similarly named configs', async () => {
     const [shop, other] = [await world.aProject(), await world.aProject()];
     const lead = await world.aMember(shop, 'admin');
     const key = unique('checkout');

@@ -16,7 +16,7 @@ let schema: TestSchema;
 let user: Session;
 
 beforeAll(async () => {
-  // Waiting requests must wait until the test releases them, and not run into their own timeout.
+  // Queued requests must wait until the test releases them, not time out.
   world = await sharedWorld();
   project = await world.aProject();
   schema = await world.aSchema();
@@ -25,7 +25,7 @@ beforeAll(async () => {
 });
 afterEach(() => jest.restoreAllMocks());
 
-/** Holds up whoever comes to it, until it is opened. */
+/** Blocks callers until it is opened. */
 class Gate {
   #open: () => void = () => undefined;
   readonly #opened = new Promise<void>((resolve) => (this.#open = resolve));
@@ -47,7 +47,7 @@ const sent = (count: number, send: () => PromiseLike<Response>) => {
   return { answers, all: Promise.all(all) };
 };
 
-/** The reads of services and people, none of which the expensive calls may delay. */
+/** Asserts that service and user reads succeed. Expensive requests must never delay them. */
 async function readsAreAnswered(): Promise<void> {
   for (let round = 0; round < 5; round++) {
     const reads = [
@@ -65,9 +65,9 @@ async function readsAreAnswered(): Promise<void> {
 
 interface Heavy {
   readonly send: () => PromiseLike<Response>;
-  /** Where it is held up while it is at work. */
+  /** Installs a mock that blocks the running requests at the gate. */
   readonly hold: (gate: Gate) => void;
-  /** At work, and waiting for their turn. */
+  /** The bulkhead's limits on running and queued requests. */
   readonly running: number;
   readonly waiting: number;
   readonly success: number;
@@ -83,7 +83,7 @@ const kinds: Readonly<Record<string, Heavy>> = {
     },
     ...{ running: 2, waiting: 64, success: 200 },
   },
-  'dry runs of a schema': {
+  'schema impact checks': {
     send: () => world.asAdmin('post', `/v1/schemas/${schema.id}/impact`).send({ content: portSchema }),
     hold: (gate) => {
       const validateMany = jest.spyOn(SchemaValidator.prototype, 'validateMany');
@@ -94,7 +94,7 @@ const kinds: Readonly<Record<string, Heavy>> = {
     },
     ...{ running: 2, waiting: 16, success: 200 },
   },
-  'verifications of the audit': {
+  'audit log verifications': {
     send: () => world.asAdmin('get', '/v1/audit/verify'),
     hold: (gate) => {
       const history = world.app.get(History, { strict: false });
@@ -108,13 +108,17 @@ const kinds: Readonly<Record<string, Heavy>> = {
 };
 
 describe.each(Object.entries(kinds))('%s', (_name, { send, hold, running, waiting, success }) => {
-  it('wait for their turn, those that are too many are 503, and every read is answered meanwhile', async () => {
+  it('are queued up to a limit and then rejected with 503, while reads are still served', async () => {
     const [gate, surplus] = [new Gate(), 7];
     hold(gate);
     const { answers, all } = sent(running + waiting + surplus, send);
     try {
-      await eventually('those at work are held', () => Promise.resolve(gate.arrived === running || undefined));
-      await eventually('the surplus is answered', () => Promise.resolve(answers.length >= surplus || undefined));
+      await eventually('the running requests are blocked', () =>
+        Promise.resolve(gate.arrived === running || undefined),
+      );
+      await eventually('the excess requests are rejected', () =>
+        Promise.resolve(answers.length >= surplus || undefined),
+      );
       for (const answer of answers) problemIn(answer, 503, 'overloaded');
       await readsAreAnswered();
       expect([gate.arrived, answers.length]).toEqual([running, surplus]);
@@ -127,10 +131,10 @@ describe.each(Object.entries(kinds))('%s', (_name, { send, hold, running, waitin
 });
 
 describe('backups', () => {
-  it('are made one at a time, and one that nobody reads holds up no read', async () => {
+  it('run one at a time, and a stalled download does not block reads', async () => {
     const { key } = await world.aConfig(project, await world.aSchema({}), unique('large'), { text: noise() });
     const path = `/v1/projects/${project.id}/configs/${key}`;
-    // More than the buffers between two ends of a connection take.
+    // Produce more data than the socket buffers can hold.
     for (let version = 1; version < 12; version++)
       await world
         .asAdmin('put', path)
@@ -146,24 +150,24 @@ describe('backups', () => {
     problemIn(await world.asAdmin('get', '/v1/cluster/backup'), 503, 'overloaded');
     unread.destroy();
     await eventually(
-      'the next one is made',
+      'the next backup succeeds',
       async () => (await world.asAdmin('get', '/v1/cluster/backup')).status === 200,
     );
   });
 });
 
-describe('real work, of all kinds at once', () => {
-  it('leaves every read answered, and each heavy call is done or 503', async () => {
+describe('a mix of real expensive requests', () => {
+  it('does not block reads, and each request either succeeds or returns 503', async () => {
     process.env['TEST_PASSWORDS'] = 'real';
     user = await world.aUser();
-    // Verifications are more than may wait. Checking a password takes a fifth of a second of a core, so those are few.
+    // The verifications exceed their queue limit. There are only a few logins, because each takes 200 ms of CPU time.
     const heavy = [
       sent(20, login),
       sent(10, () =>
         world.asAdmin('post', '/v1/users').send({ email: `${unique('user')}@example.com`, password: user.password }),
       ),
-      sent(30, kinds['dry runs of a schema']!.send),
-      sent(20, kinds['verifications of the audit']!.send),
+      sent(30, kinds['schema impact checks']!.send),
+      sent(20, kinds['audit log verifications']!.send),
     ];
     const done = Promise.all(heavy.map(({ all }) => all));
     await readsAreAnswered();
@@ -174,7 +178,7 @@ describe('real work, of all kinds at once', () => {
   afterAll(() => delete process.env['TEST_PASSWORDS']);
 });
 
-/** Does not become smaller by compression. */
+/** Returns incompressible text. */
 function noise(): string {
   return Array.from({ length: 30_000 }, () => Math.random().toString(36).slice(2))
     .join('')

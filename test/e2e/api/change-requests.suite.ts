@@ -30,7 +30,7 @@ const put = (session: Session, key: string, port: number, expectedVersion: numbe
 const portOf = async (key: string): Promise<unknown> => (await requests.configOf(shop, key)).body.content.port;
 
 describe('a protected project', () => {
-  it('takes a change from an approved request only, by whatever route', async () => {
+  it('rejects direct changes on every route and accepts an approved change request', async () => {
     const key = await requests.aConfig(shop);
     await requests.protect(shop).expect(200);
     const refused = problemIn(await put(editor, key, 2, 1), 403, 'approval-required');
@@ -66,21 +66,21 @@ describe('a protected project', () => {
     const published = succeeded(await requests.decide(id, 'publish', editor));
     expect(published.body).toMatchObject({ id, state: 'published', actions: [] });
     expect(problemIn(await requests.decide(id, 'publish', editor), 409, 'request-closed').detail).toBe(
-      'It is published.',
+      'The change request is already closed (published).',
     );
     expect(await portOf(key)).toBe(2);
     expect((await world.asAdmin('get', `/v1/changesets/${id}`).expect(200)).body.title).toBe('Raise the port');
     const listed = await world.as(viewer, 'get', `/v1/requests?projectId=${shop.id}`).expect(200);
     expect(listed.body.items).toMatchObject([{ id, state: 'published' }]);
 
-    // The last change can be undone alone, once, by whatever route brings the same back.
+    // The last change can be undone once without approval, through any route that restores the same content.
     problemIn(await put(editor, key, 3, 2), 403, 'approval-required');
     await world.asAdmin('post', `/v1/changesets/${id}/revert`).send({}).expect(201);
     expect(await portOf(key)).toBe(8080);
     problemIn(await put(editor, key, 2, 3), 403, 'approval-required');
   });
 
-  it('voids approvals with each edit, and says when a config was changed since', async () => {
+  it('clears approvals on every edit and flags an outdated change request', async () => {
     const [key, apart] = [await requests.aConfig(shop), await requests.aConfig(shop)];
     await requests.protect(shop).expect(200);
     const { id, hash } = (await requests.open(editor, [update(shop, key, 2)]).expect(201)).body;
@@ -96,7 +96,7 @@ describe('a protected project', () => {
     succeeded(await requests.decide(id, 'reject', other, { note: 'Too much.' }));
     expect((await requests.get(id, editor)).body).toMatchObject({
       state: 'rejected',
-      problem: 'It was rejected: Too much.',
+      problem: 'Rejected: Too much.',
     });
     await world
       .as(editor, 'put', `/v1/requests/${id}`)
@@ -115,7 +115,7 @@ describe('a protected project', () => {
     expect((await world.as(other, 'get', '/v1/requests?waitingFor=me')).body.items).toEqual([]);
   });
 
-  it('counts nobody who has left since, and says so', async () => {
+  it('ignores approvers and authors who have lost their role, and reports why', async () => {
     const key = await requests.aConfig(shop);
     await requests.protect(shop).expect(200);
     const leaves = ({ userId }: Session) =>
@@ -132,12 +132,12 @@ describe('a protected project', () => {
     expect(problemIn(await requests.decide(id, 'publish', world.admin), 409, 'request-not-ready').detail).toBe(problem);
   });
 
-  it('keeps the approvals of a request that is up to date when it is brought up to date', async () => {
+  it('keeps the approvals when updating a change request that is not outdated', async () => {
     const key = await requests.aConfig(shop);
     await requests.protect(shop).expect(200);
     const { id } = (await requests.open(editor, [update(shop, key, 2)]).expect(201)).body;
     succeeded(await requests.decide(id, 'approve', other));
-    // A double click is one approval.
+    // Approving twice has no further effect.
     succeeded(await requests.decide(id, 'approve', other));
     const updated = succeeded(await requests.decide(id, 'update', editor));
     expect(updated.body).toMatchObject({
@@ -147,7 +147,7 @@ describe('a protected project', () => {
     succeeded(await requests.decide(id, 'publish', editor));
   });
 
-  it('gets a deleted config back by a request', async () => {
+  it('allows restoring a deleted config through a change request', async () => {
     const key = await requests.aConfig(shop);
     await requests.post([remove(shop, key)]).expect(201);
     await requests.protect(shop).expect(200);
@@ -159,7 +159,7 @@ describe('a protected project', () => {
     expect(await portOf(key)).toBe(2);
   });
 
-  it('is weakened and lifted by system administrators alone', async () => {
+  it('can be weakened or unprotected only by system administrators', async () => {
     const admin = await world.aMember(shop, 'admin');
     const path = `/v1/projects/${shop.id}/protection`;
     await world.as(admin, 'put', path).send({ approvals: 2 }).expect(200);
@@ -173,8 +173,8 @@ describe('a protected project', () => {
   });
 });
 
-describe('a request with a time', () => {
-  it('is published at once when it waits for nothing, and taken back at its end, but for what others changed', async () => {
+describe('a scheduled or temporary change', () => {
+  it('is published immediately if it needs no approval, and is reverted when it expires', async () => {
     const [key, gone] = [await requests.aConfig(shop), await requests.aConfig(shop)];
     const until = new Date(Date.now() + 3_000).toISOString();
     const items = [update(shop, key, 2), remove(shop, gone)];
@@ -191,10 +191,13 @@ describe('a request with a time', () => {
     expect(await portOf(key)).toBe(8080);
     expect(await portOf(gone)).toBe(8080);
     const history = await world.asAdmin('get', `/v1/projects/${shop.id}/configs/${key}/revisions`).expect(200);
-    expect(history.body.items[0]).toMatchObject({ createdBy: null, note: expect.stringContaining('limited time') });
+    expect(history.body.items[0]).toMatchObject({
+      createdBy: null,
+      note: expect.stringContaining('temporary and has expired'),
+    });
   });
 
-  it('is published at its time as its author, and refuses what makes no sense', async () => {
+  it('is published on schedule as its author, and invalid times are rejected', async () => {
     const key = await requests.aConfig(shop);
     const publishAt = new Date(Date.now() + 2_000).toISOString();
     const { id } = (await requests.open(editor, [update(shop, key, 2)], { publishAt }).expect(201)).body;
@@ -205,7 +208,7 @@ describe('a request with a time', () => {
       problemIn(await requests.open(editor, [update(shop, key, 3, 2)], more), 400, 'validation-failed');
   });
 
-  it('waits for a new time when it cannot be published, and says why', async () => {
+  it('fails with a reason if it cannot be published on schedule, and can be published manually later', async () => {
     const key = await requests.aConfig(shop);
     await requests.protect(shop).expect(200);
     const publishAt = new Date(Date.now() + 1_000).toISOString();
@@ -216,7 +219,7 @@ describe('a request with a time', () => {
 
     await put(world.admin, key, 8080, 1, { emergency: 'Why not?', content: { port: 8080, host: 'a' } }).expect(200);
     const updated = succeeded(await requests.decide(id, 'update', editor));
-    // Its time is over, so a person publishes it.
+    // The scheduled time has passed, so it must be published manually.
     expect(updated.body).toMatchObject({ state: 'open', isBehind: false, publishAt: null });
     succeeded(await requests.decide(id, 'approve', other));
     succeeded(await requests.decide(id, 'publish', editor));

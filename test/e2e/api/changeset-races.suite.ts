@@ -16,14 +16,14 @@ describe('two clients whose changesets overlap on eight configs', () => {
     readonly content: { readonly port: number };
   }
 
-  it('lose no update, never wait for each other, and learn what is newer', async () => {
+  it('lose no updates, do not deadlock, and are told the current version on a conflict', async () => {
     const project = await world.aProject();
     const keys = Array.from({ length: 16 }, (_, n) => `counter-${String(n).padStart(2, '0')}`);
     await changesets.post(keys.map((key) => changesets.create(project, key))).expect(201);
     const rounds = 10;
     let lost = 0;
 
-    /** Adds one to all of them, as often as it wants to. */
+    /** Increments all of the given counters `rounds` times, retrying on conflicts. */
     async function client(own: readonly string[]): Promise<void> {
       const seen = new Map<string, Seen>();
       const noteConfig = async (key: string) => seen.set(key, (await changesets.configOf(project, key)).body);
@@ -57,7 +57,7 @@ describe('two clients whose changesets overlap on eight configs', () => {
 });
 
 describe('a changeset of 200 items', () => {
-  it('lets others be served while it is checked, and is written as one', async () => {
+  it('does not block other requests during validation and is applied atomically', async () => {
     const project = await world.aProject();
     const slow = await world.aSchema({ type: 'object', properties: { port: { type: 'string', pattern: '^(a|b)+$' } } });
     const items = Array.from({ length: 200 }, (_, n) => ({

@@ -16,8 +16,8 @@ beforeAll(async () => {
   changesets = new Changesets(world, await world.aSchema());
 });
 
-describe('somebody who sees one of the projects', () => {
-  it('sees its items alone, in lists, in the changeset and in the audit trail', async () => {
+describe("a user with access to only one of a changeset's projects", () => {
+  it("sees only that project's items in lists, in the changeset and in the audit log", async () => {
     const [seen, hidden] = [await world.aProject(), await world.aProject()];
     const [admin, stranger] = [await world.aMember(seen, 'admin'), await world.aUser()];
     const [key, other] = [await changesets.aConfig(seen), await changesets.aConfig(hidden)];
@@ -43,7 +43,7 @@ describe('somebody who sees one of the projects', () => {
     });
   });
 
-  it('changes nothing where one role is missing', async () => {
+  it('cannot apply a changeset that includes the other project', async () => {
     const [own, foreign] = [await world.aProject(), await world.aProject()];
     const admin = await world.aMember(own, 'admin');
     const [key, other] = [await changesets.aConfig(own), await changesets.aConfig(foreign)];
@@ -57,8 +57,8 @@ describe('somebody who sees one of the projects', () => {
   });
 });
 
-describe('a changeset that was refused because another was faster', () => {
-  it('is in the audit trails of its projects, for whoever sees all of them', async () => {
+describe('a changeset rejected with a version conflict', () => {
+  it("appears in its projects' audit logs only for users who can see all of them", async () => {
     const [one, other] = [await world.aProject(), await world.aProject()];
     const [both, half] = [await world.aMember(one, 'admin'), await world.aMember(one, 'admin')];
     const role = { userId: both.userId, role: 'viewer' };
@@ -77,8 +77,8 @@ describe('a changeset that was refused because another was faster', () => {
   });
 });
 
-describe('a list of changesets', () => {
-  it('goes page by page, newest first', async () => {
+describe('listing changesets', () => {
+  it('paginates, newest first', async () => {
     const project = await world.aProject();
     const viewer = await world.aMember(project, 'viewer');
     const made: string[] = [];

@@ -15,13 +15,13 @@ beforeAll(async () => {
 });
 
 describe('a changeset', () => {
-  it('changes configs of several projects at one index, is found by its Location and in each project', async () => {
+  it('changes configs in several projects at one index, and is available at its Location and in each project', async () => {
     const [changed, gone] = [await changesets.aConfig(shop), await changesets.aConfig(stock)];
     const fresh = unique('fresh');
     const items = [update(shop, changed, 2), remove(stock, gone), changesets.create(stock, fresh)];
-    const made = await changesets.post(items, { note: 'The old one is taken.' }).expect(201);
+    const made = await changesets.post(items, { note: 'The old port is in use.' }).expect(201);
     expect(made.body).toEqual({
-      ...{ id: expect.any(String), title: 'Move the port', note: 'The old one is taken.', index: expect.any(Number) },
+      ...{ id: expect.any(String), title: 'Move the port', note: 'The old port is in use.', index: expect.any(Number) },
       items: [
         { projectId: shop.id, key: changed, operation: 'update', version: 2, previousVersion: 1 },
         { projectId: stock.id, key: gone, operation: 'delete', version: 2, previousVersion: 1 },
@@ -48,10 +48,10 @@ describe('a changeset', () => {
     const listed = await world.asAdmin('get', `/v1/changesets?projectId=${stock.id}&limit=1`).expect(200);
     expect(listed.body.items).toEqual([made.body]);
     const revision = `/v1/projects/${shop.id}/configs/${changed}/revisions/2`;
-    expect((await world.asAdmin('get', revision).expect(200)).body.note).toBe('The old one is taken.');
+    expect((await world.asAdmin('get', revision).expect(200)).body.note).toBe('The old port is in use.');
   });
 
-  it('tells all that is wrong with all items, and changes nothing', async () => {
+  it('reports the errors of all items and changes nothing', async () => {
     const [one, other] = [await changesets.aConfig(shop), await changesets.aConfig(shop)];
     const invalid = problemIn(
       await changesets.post([update(shop, one, 1), update(shop, other, 'x'), changesets.create(stock, 'new', 0)]),
@@ -77,7 +77,7 @@ describe('a changeset', () => {
     problemIn(await changesets.configOf(stock, 'new'), 404, 'config-not-found');
   });
 
-  it('refuses a config that two items name, with both places, and items without what they need', async () => {
+  it('rejects duplicate configs, reporting both items, and items with missing fields', async () => {
     const key = await changesets.aConfig(shop);
     const twice = problemIn(
       await changesets.post([update(shop, key, 1), update(stock, key, 1), update(shop, key, 2)]),
@@ -99,13 +99,13 @@ describe('a changeset', () => {
     problemIn(await changesets.post([]), 400, 'validation-failed');
   });
 
-  it('says how many items and bytes may be changed together', async () => {
+  it('reports its item and size limits when they are exceeded', async () => {
     const many = Array.from({ length: 201 }, (_, n) => changesets.create(shop, `many-${n}`));
     const { detail } = problemIn(await changesets.post(many), 413, 'payload-too-large');
     expect(detail).toMatch(/200 items and 4500000 bytes.*201 items/);
   });
 
-  it('may be larger than other requests, as many configs are', async () => {
+  it('accepts a larger dry run body than other routes', async () => {
     const { id: schemaId } = await world.aSchema(true);
     const items = Array.from({ length: 4 }, () => ({
       ...{ projectId: shop.id, key: unique('large'), operation: 'create', schemaId },
@@ -115,7 +115,7 @@ describe('a changeset', () => {
     expect(body).toMatchObject({ valid: true });
   });
 
-  it('makes no version of a config that has the value already, and can be undone all the same', async () => {
+  it('creates no version for a no-op item, and can still be reverted', async () => {
     const [same, other] = [await changesets.aConfig(shop), await changesets.aConfig(shop)];
     const items = [update(shop, same, 8080), update(shop, other, 9)];
     const shown = await changesets.post(items, { dryRun: true }).expect(200);
@@ -132,7 +132,7 @@ describe('a changeset', () => {
     expect((await changesets.configOf(shop, other)).body.content).toEqual({ port: 8080 });
   });
 
-  it('may have more bytes than any other request', async () => {
+  it('accepts a larger body than other routes', async () => {
     const texts = Array.from({ length: 5 }, (_, n) => `${n}`.repeat(850_000));
     const schema = await world.aSchema(true);
     const items = texts.map((content, n) => ({
@@ -145,20 +145,20 @@ describe('a changeset', () => {
     expect(stored.body.content).toBe(texts[4]);
   });
 
-  it('may be no larger than what undoes it may be: deletions are short, what they delete is not', async () => {
+  it('counts the size of its undo, so deleting large configs can exceed the limit', async () => {
     const any = await world.aSchema({});
     const keys = ['a', 'b', 'c', 'd', 'e'].map((name) => unique(name));
     for (const key of keys) await world.aConfig(stock, any, key, 'x'.repeat(1_000_000));
     const removals = keys.map((key) => remove(stock, key));
     for (const dryRun of [false, true]) {
       const { detail } = problemIn(await changesets.post(removals, { dryRun }), 413, 'payload-too-large');
-      expect(detail).toMatch(/4500000 bytes.* 5 items and 50\d{5} bytes, what undoes them included/);
+      expect(detail).toMatch(/4500000 bytes.* 5 items and 50\d{5} bytes \(including the data needed to undo it\)/);
     }
     const { body } = await changesets.post(removals.slice(1)).expect(201);
     await changesets.revert(body.id).expect(201);
   });
 
-  it('keeps numbers as they are written', async () => {
+  it('preserves the notation of numbers', async () => {
     const any = await world.aSchema({});
     const key = unique('exact');
     const text = '{"a":1.0,"b":9223372036854775807,"c":1e400}';
@@ -169,7 +169,7 @@ describe('a changeset', () => {
     expect((await world.asAdmin('get', `/v1/changesets/${made.body.id}`)).text).toContain(`"after":${text}`);
   });
 
-  it('is one command, however often it is sent', async () => {
+  it('is applied only once when retried with the same Idempotency-Key', async () => {
     const key = await changesets.aConfig(shop);
     const send = () => changesets.post([update(shop, key, 3)]).set('Idempotency-Key', key);
     const first = await send().expect(201);
@@ -179,7 +179,7 @@ describe('a changeset', () => {
 });
 
 describe('a dry run', () => {
-  it('says what would change and what is wrong, and writes nothing', async () => {
+  it('returns the diff and errors without writing', async () => {
     const [good, bad, stale] = [
       await changesets.aConfig(shop),
       await changesets.aConfig(shop),
@@ -208,8 +208,8 @@ describe('a dry run', () => {
   });
 });
 
-describe('undoing a changeset', () => {
-  it('brings everything back, once, and can itself be undone', async () => {
+describe('reverting a changeset', () => {
+  it('restores all configs, works only once, and can itself be reverted', async () => {
     const [changed, gone, fresh] = [await changesets.aConfig(shop), await changesets.aConfig(shop), unique('fresh')];
     const items = [update(shop, changed, 2), remove(shop, gone), changesets.create(shop, fresh)];
     const { body: made } = await changesets.post(items).expect(201);
@@ -223,7 +223,7 @@ describe('undoing a changeset', () => {
 
     const { errors, detail } = problemIn(await changesets.revert(made.id), 409, 'version-conflict');
     expect(errors?.map(({ currentVersion }) => currentVersion)).toEqual([3, 3, 2]);
-    const already = `The changeset was reverted already, by ${undone.id}.`;
+    const already = `The changeset was already reverted by ${undone.id}.`;
     expect(detail).toBe(`/items/0: ${already}`);
     const { body: dryRun } = await changesets.revert(made.id, { dryRun: true }).expect(200);
     expect(dryRun).toMatchObject({ valid: false, items: items.map(() => ({ errors: [{ message: already }] })) });
@@ -234,7 +234,7 @@ describe('undoing a changeset', () => {
     expect((await changesets.configOf(shop, fresh)).body).toMatchObject({ version: 3, content: { port: 1 } });
   });
 
-  it('needs no more than the role for updates where only updates are undone', async () => {
+  it('requires only the editor role if all items are updates', async () => {
     const project = await world.aProject();
     const [editor, key] = [await world.aMember(project, 'editor'), await changesets.aConfig(project)];
     const { body } = await changesets.post([update(project, key, 2)], {}, editor).expect(201);
@@ -244,7 +244,7 @@ describe('undoing a changeset', () => {
   });
 });
 
-it('leaves an audit trail that can be verified', async () => {
+it('keeps the audit log verifiable after a changeset', async () => {
   await changesets.post([changesets.create(shop, unique('new'))]).expect(201);
   expect((await world.asAdmin('get', '/v1/audit/verify').expect(200)).body).toMatchObject({
     valid: true,

@@ -10,8 +10,8 @@ beforeAll(async () => {
   await world.aConfig(project, await world.aSchema(true), 'large', { text: 'x'.repeat(5_000) });
 });
 
-describe('what administration is answered', () => {
-  it.each(['gzip', 'br'])('is compressed where the caller takes %s, and the same', async (coding) => {
+describe('a management API response', () => {
+  it.each(['gzip', 'br'])('is compressed with %s if the client accepts it', async (coding) => {
     const path = `/v1/projects/${project.id}/configs/large`;
     const plain = await world.asAdmin('get', path).set('Accept-Encoding', 'identity').expect(200);
     expect(plain.headers['content-encoding']).toBeUndefined();
@@ -22,7 +22,7 @@ describe('what administration is answered', () => {
     expect(body).toEqual(plain.body);
   });
 
-  it('is not when it holds a token or an API key, however long it is', async () => {
+  it('is never compressed if it contains a token or an API key', async () => {
     const name = 'x'.repeat(100);
     const description = 'y'.repeat(2_000);
     const created = await world

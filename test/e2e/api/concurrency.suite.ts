@@ -19,7 +19,7 @@ const put = (key: string, content: unknown, expectedVersion: number, session: Se
   world.as(session, 'put', at(key)).send({ content, expectedVersion });
 
 describe('64 clients with the same expectedVersion', () => {
-  it('one wins, 63 get 409 with the version that is current', async () => {
+  it('let one update succeed and return 409 with the current version to the other 63', async () => {
     const { key } = await world.aConfig(project, await world.aSchema({}), unique('config'), 'before');
     const answers = await Promise.all(clients(64).map((client) => put(key, client, 1).then((answer) => answer)));
     const won = answers.filter(({ status }) => status === 200);
@@ -31,7 +31,7 @@ describe('64 clients with the same expectedVersion', () => {
     expect((await world.asAdmin('get', `${at(key)}/revisions`).expect(200)).body.items).toHaveLength(2);
   });
 
-  it('one creates a key, 63 get 409', async () => {
+  it('let one create succeed and return 409 to the other 63', async () => {
     const [schema, key] = [await world.aSchema({}), unique('config')];
     const create = (content: number) =>
       world.asAdmin('post', `/v1/projects/${project.id}/configs`).send({ key, schemaId: schema.id, content });
@@ -42,7 +42,7 @@ describe('64 clients with the same expectedVersion', () => {
   });
 });
 
-describe('16 clients that retry until each has added one', () => {
+describe('16 clients that each increment a counter, retrying on conflicts', () => {
   async function addOne(key: string): Promise<void> {
     for (;;) {
       const { body } = await world.asAdmin('get', at(key)).expect(200);
@@ -53,7 +53,7 @@ describe('16 clients that retry until each has added one', () => {
     }
   }
 
-  it('lose no value', async () => {
+  it('lose no updates', async () => {
     const { key } = await world.aConfig(project, await world.aSchema({ type: 'integer' }), unique('counter'), 0);
     await Promise.all(clients(16).map(() => addOne(key)));
     const { body } = await world.asAdmin('get', at(key)).expect(200);
@@ -63,8 +63,8 @@ describe('16 clients that retry until each has added one', () => {
   });
 });
 
-describe('a role', () => {
-  /** Runs `meanwhile` when the guard has let a config change pass, before it is proposed. */
+describe('a role change between the guard and apply', () => {
+  /** Runs `meanwhile` after the guard has allowed a config change, but before it is proposed. */
   function between(meanwhile: () => Promise<unknown>): void {
     const checks = world.app.get(SchemaChecks);
     const requireValid = checks.requireValid.bind(checks);
@@ -74,7 +74,7 @@ describe('a role', () => {
     });
   }
 
-  it('that is revoked between the guard and apply is revoked', async () => {
+  it('rejects the write if the role was revoked', async () => {
     const editor = await world.aMember(project, 'editor');
     const { key } = await world.aConfig(project, await world.aSchema({}));
     const revoke = world.asAdmin('delete', `/v1/projects/${project.id}/roles/${editor.userId}`);
@@ -85,7 +85,7 @@ describe('a role', () => {
     expect(body.items[0]).toMatchObject({ outcome: 'rejected', code: 'project-not-found', actorId: editor.userId });
   });
 
-  it('that shrinks between the guard and apply has shrunk, and a deleted user is nobody', async () => {
+  it('rejects the write if the role was downgraded or the user was deleted', async () => {
     const [editor, leaver] = [await world.aMember(project, 'editor'), await world.aMember(project, 'editor')];
     const { key } = await world.aConfig(project, await world.aSchema({}));
     const shrink = world.asAdmin('patch', `/v1/projects/${project.id}/roles/${editor.userId}`).send({ role: 'viewer' });
@@ -96,10 +96,11 @@ describe('a role', () => {
   });
 });
 
-describe('a schema and a config of it that change at the same time', () => {
-  it('never end with a config that breaks its schema', async () => {
+describe('concurrent updates of a schema and its config', () => {
+  it('never leave a config that violates its schema', async () => {
     const seen = new Set<string>();
-    // The later the config comes, the likelier the schema is first. Of the first and the last it is known.
+    // The later the config update starts, the more likely the schema update wins. The first and last cases force the
+    // order.
     for (const begins of ['before the schema', 0, 1, 2, 4, 6, 8, 12, 16, 24, 32, 64, 'after the schema'] as const) {
       const schema = await world.aSchema({ type: 'integer' });
       const { key } = await world.aConfig(project, schema, unique('config'), 1);
@@ -122,7 +123,7 @@ describe('a schema and a config of it that change at the same time', () => {
     expect([...seen].sort()).toEqual(['200 422', '409 200']);
   });
 
-  it('are checked again when the schema changes under a config', async () => {
+  it('revalidate the config if its schema changes after validation', async () => {
     const schema = await world.aSchema({ type: 'integer' });
     const { key } = await world.aConfig(project, schema, unique('config'), 1);
     const checks = world.app.get(SchemaChecks);

@@ -20,7 +20,7 @@ beforeAll(async () => {
 const etagOf = ({ headers }: Response): string => String(headers['etag']);
 const read = (path: string, headers: Record<string, string> = {}) => world.asAdmin('get', path).set(headers);
 
-/** What can be changed where it is, with a body that changes it. */
+/** Returns write requests on fresh resources, each with the URL of the resource that it changes. */
 async function changes(): Promise<readonly (readonly [Method, string, object, resource: string])[]> {
   const fresh = await world.aProject();
   const own = `/v1/projects/${fresh.id}`;
@@ -40,8 +40,8 @@ async function changes(): Promise<readonly (readonly [Method, string, object, re
   ];
 }
 
-describe('If-Match with the ETag of now that a proxy has weakened', () => {
-  it('is refused with the cause, and with what works instead', async () => {
+describe('If-Match with a current ETag that a proxy has made weak', () => {
+  it('is rejected with an explanation and an alternative', async () => {
     for (const [method, path, body, resource] of await changes()) {
       const etag = etagOf(await read(resource).expect(200));
       const { expectedVersion: _left, ...change } = body as { expectedVersion?: number };
@@ -55,7 +55,7 @@ describe('If-Match with the ETag of now that a proxy has weakened', () => {
 });
 
 describe('If-None-Match', () => {
-  it.each(['*', 'the ETag of now'])('%s on a change is 412, and nothing is changed', async (header) => {
+  it.each(['*', 'the current ETag'])('returns 412 for a write with %s and changes nothing', async (header) => {
     for (const [method, path, body, resource] of await changes()) {
       const before = await read(resource).expect(200);
       const ifNoneMatch = header === '*' ? header : etagOf(before);
@@ -66,13 +66,13 @@ describe('If-None-Match', () => {
     }
   });
 
-  it('is a precondition of its own: neither expectedVersion nor If-Match is asked for, and what is not there is 404', async () => {
+  it('counts as a precondition without expectedVersion or If-Match, and returns 404 for a missing config', async () => {
     const put = (key: string) => world.asAdmin('put', `${at}/configs/${key}`).set('If-None-Match', '*');
     problemIn(await put('app').send({ content: 1 }), 412, 'version-conflict');
     problemIn(await put('not-there').send({ content: 1 }), 404, 'config-not-found');
   });
 
-  it('with an earlier ETag lets a change through', async () => {
+  it('allows a write if the ETag is outdated', async () => {
     const { key } = await world.aConfig(project, schema);
     const path = `${at}/configs/${key}`;
     const earlier = etagOf(await read(path).expect(200));
@@ -81,7 +81,7 @@ describe('If-None-Match', () => {
     await change.send({ content: 3, expectedVersion: 2 }).expect(200);
   });
 
-  it('* makes what is not there, once', async () => {
+  it('with * creates a resource only if it does not exist', async () => {
     const name = unique('new');
     const email = `${name}@example.com`.toLowerCase();
     const { userId } = await world.aUser();
@@ -100,8 +100,8 @@ describe('If-None-Match', () => {
   });
 });
 
-describe('the ETag of an answer', () => {
-  it('changes with the role that a project shows', async () => {
+describe("a response's ETag", () => {
+  it("changes with the caller's role in a project", async () => {
     const member = await world.aMember(project, 'viewer');
     const asMember = (headers: Record<string, string> = {}) => world.as(member, 'get', at).set(headers);
     const before = await asMember().expect(200);
@@ -110,11 +110,11 @@ describe('the ETag of an answer', () => {
     const after = await asMember({ 'If-None-Match': etagOf(before) }).expect(200);
     expect([before.body.myRole, after.body.myRole]).toEqual(['viewer', 'admin']);
     const change = world.as(member, 'patch', at).set('If-Match', etagOf(before));
-    const changed = await change.send({ description: 'the project is still the same' }).expect(200);
+    const changed = await change.send({ description: 'the project itself is unchanged' }).expect(200);
     expect(etagOf(changed)).toBe(etagOf(await asMember().expect(200)));
   });
 
-  it('changes with the versions of other schemas that a schema shows', async () => {
+  it('changes with the versions of referenced schemas', async () => {
     const $id = `https://example.com/${unique('part')}`;
     const part = await world.aSchema({ $id });
     const { id } = await world.aSchema({ $ref: $id });
@@ -129,7 +129,7 @@ describe('the ETag of an answer', () => {
     await put.send({ content: { $ref: $id, title: 'new' } }).expect(200);
   });
 
-  it('is another one in each coding, and If-None-Match and If-Match take any of them', async () => {
+  it('differs per content encoding, and all variants work in If-None-Match and If-Match', async () => {
     const path = `${at}/configs/app`;
     const inCoding = (coding: string) => read(path, { 'Accept-Encoding': coding }).expect(200);
     const plain = etagOf(await inCoding('identity'));

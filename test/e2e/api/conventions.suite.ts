@@ -17,8 +17,8 @@ beforeAll(async () => {
 });
 afterAll(() => world.close());
 
-describe('the request id', () => {
-  it('is the caller’s when it is sane, in the answer and in the audit', async () => {
+describe('X-Request-Id', () => {
+  it('is taken from the client if valid, and appears in the response and the audit log', async () => {
     const requestId = unique('request:1/a+b=@');
     const { headers } = await world
       .asAdmin('patch', `/v1/projects/${project.id}`)
@@ -29,7 +29,7 @@ describe('the request id', () => {
     expect(body.items[0]).toMatchObject({ requestId, command: 'project.update@1', actorId: world.admin.userId });
   });
 
-  it.each(['a b', 'x'.repeat(129), '<script>', '"'])('is a new one instead of %j', async (requestId) => {
+  it.each(['a b', 'x'.repeat(129), '<script>', '"'])('is regenerated if the client sends %j', async (requestId) => {
     const { headers } = await world.http('get', '/v1/nowhere').set('X-Request-Id', requestId);
     expect(headers['x-request-id']).toMatch(/^[0-9a-f-]{36}$/);
   });
@@ -38,7 +38,7 @@ describe('the request id', () => {
 describe('X-Config-Index', () => {
   const indexOf = ({ headers }: Response): number => Number(headers['x-config-index']);
 
-  it('says which index an answer reflects and never falls', async () => {
+  it('reports the log index of a response and never decreases', async () => {
     const before = indexOf(await world.asAdmin('get', config).expect(200));
     const changed = await world
       .asAdmin('put', `${config}?expectedVersion=1`)
@@ -50,7 +50,7 @@ describe('X-Config-Index', () => {
       expect(indexOf(await world.asAdmin('get', path).expect(200))).toBeGreaterThanOrEqual(indexOf(changed));
   });
 
-  it('comes with the age of the state, where a read asks nobody else for it', async () => {
+  it('is accompanied by X-Config-Age on local reads', async () => {
     for (const path of [config, '/v1/projects', `${config}/revisions`, '/v1/cluster']) {
       const { headers } = await world.asAdmin('get', `${path}?consistency=local`).expect(200);
       expect(headers['x-config-age']).toMatch(/^\d+$/);
@@ -62,7 +62,7 @@ describe('X-Config-Index', () => {
     expect(headers['x-config-age']).toMatch(/^\d+$/);
   });
 
-  it('is what minIndex takes, on any read', async () => {
+  it('is accepted as minIndex on any read', async () => {
     const index = indexOf(await world.asAdmin('get', config));
     await world.asAdmin('get', `${config}?consistency=local&minIndex=${index}`).expect(200);
     await world.http('get', `/v1/read/${project.apiKey}?minIndex=${index}`).expect(200);
@@ -70,7 +70,7 @@ describe('X-Config-Index', () => {
 });
 
 describe('an ETag', () => {
-  it('fits If-Match and If-None-Match of the resource until it changes', async () => {
+  it('works in If-Match and If-None-Match until the resource changes', async () => {
     const { headers, body } = await world.asAdmin('get', config).expect(200);
     const etag = String(headers['etag']);
     expect(etag).toBe(`"${body.modIndex}"`);
@@ -84,7 +84,7 @@ describe('an ETag', () => {
     problemIn(await both.send({ content: 3, expectedVersion: 1 }), 409, 'version-conflict');
   });
 
-  it('may stand in a list of which any holds; a weak one never does', async () => {
+  it('may be one of a list in If-Match, but must not be weak', async () => {
     const { headers } = await world.asAdmin('get', config).expect(200);
     const put = (ifMatch: string, content: number) =>
       world.asAdmin('put', config).set('If-Match', ifMatch).send({ content });
@@ -95,7 +95,7 @@ describe('an ETag', () => {
     expect(problemIn(await put('"1", *', 6), 400, 'validation-failed').errors).toMatchObject([{ header: 'If-Match' }]);
   });
 
-  it('comes with a failed If-Match, also of what has no version to tell', async () => {
+  it('is returned on a failed If-Match, even for resources without a version', async () => {
     const fresh = await world.aProject();
     const schema = await world.aSchema({});
     const user = await world.aMember(fresh, 'viewer');
@@ -130,24 +130,24 @@ describe('an ETag', () => {
     await world.asAdmin('delete', role).set('If-Match', etag).expect(204);
   });
 
-  it.each(['/v1/auth/me', '/v1/projects'])('is on no answer that is no single resource: %s', async (path) => {
+  it.each(['/v1/auth/me', '/v1/projects'])('is not set on %s, which is not a single resource', async (path) => {
     expect((await world.asAdmin('get', path).expect(200)).headers['etag']).toBeUndefined();
   });
 
-  it('comes with Location when something is created, and both lead there', async () => {
+  it('is returned with Location on creation and matches the resource at that URL', async () => {
     const created = await world
       .asAdmin('post', '/v1/schemas')
       .send({ name: unique('schema'), content: true })
       .expect(201);
     const found = await world.asAdmin('get', String(created.headers['location'])).expect(200);
-    // Of what was written, only the answer to it says what has no effect.
+    // Only the response to a write includes warnings.
     expect({ ...found.body, warnings: [] }).toEqual(created.body);
     expect(found.headers['etag']).toBe(created.headers['etag']);
   });
 });
 
 describe('a list', () => {
-  it('goes page by page, stable while others come and go', async () => {
+  it('paginates consistently while items are added and removed', async () => {
     const fresh = await world.aProject();
     const schema = await world.aSchema({});
     const path = `/v1/projects/${fresh.id}/configs`;
@@ -166,7 +166,7 @@ describe('a list', () => {
     expect(keys).toEqual(['c', 'd', 'e', 'f']);
   });
 
-  it('of 200 items is allowed, and one too large stops early with a cursor', async () => {
+  it('allows a limit of 200, and ends an oversized page early with a cursor', async () => {
     const fresh = await world.aProject();
     const schema = await world.aSchema({});
     const text = 'x'.repeat(20_000);
@@ -180,7 +180,7 @@ describe('a list', () => {
     ).toBeUndefined();
   });
 
-  it('come by name, if one asks for it', async () => {
+  it('can be sorted by name', async () => {
     const word = unique('Sorted');
     const names = ['b', '10', '9', 'A'].map((end) => `${word}.${end}`);
     for (const name of names) {
@@ -198,7 +198,7 @@ describe('a list', () => {
     expect(await namesOf('users')).toEqual(sorted.map((name) => `${name.toLowerCase()}@example.com`));
   });
 
-  it('searches', async () => {
+  it('can be searched', async () => {
     const name = unique('Needle');
     const { id } = await world.aProject(name);
     const { body } = await world.asAdmin('get', `/v1/projects?q=${name.toUpperCase()}`).expect(200);
@@ -212,7 +212,7 @@ describe('a list', () => {
   });
 });
 
-describe('what the server serves beside the API', () => {
+describe('the server', () => {
   it.each([
     ['/docs', 'text/html'],
     ['/console', 'text/html'],
@@ -221,11 +221,11 @@ describe('what the server serves beside the API', () => {
     ['/problems', 'application/json'],
     ['/metrics', 'text/plain'],
     ['/health', 'application/json'],
-  ])('%s as %s', async (path, type) => {
+  ])('serves %s as %s', async (path, type) => {
     expect((await world.http('get', path).expect(200)).type).toBe(type);
   });
 
-  it('/ready as application/json', async () => {
+  it('serves /ready as application/json', async () => {
     const { type } = await eventually('the node is ready', async () => {
       const answer = await world.http('get', '/ready');
       return answer.status === 200 ? answer : undefined;
@@ -233,18 +233,18 @@ describe('what the server serves beside the API', () => {
     expect(type).toBe('application/json');
   });
 
-  it('a page for the type of each problem', async () => {
+  it('serves a page for each problem type', async () => {
     const { body } = await world.asAdmin('get', '/v1/nowhere');
     const page = await world.http('get', body.type).set('Accept', 'text/html').expect(200);
     expect(page.text).toContain(body.title);
   });
 
-  it('HEAD wherever GET is', async () => {
+  it('supports HEAD on GET routes', async () => {
     const { headers, text } = await world.asAdmin('head', config).expect(200);
     expect([text ?? '', headers['etag']]).toEqual(['', expect.stringMatching(/^"\d+"$/)]);
   });
 
-  it.each(['', '?consistency=local'])('HEAD with the headers of GET%s', async (query) => {
+  it.each(['', '?consistency=local'])('returns the same headers for HEAD as for GET%s', async (query) => {
     const ownOfEach = ['date', 'x-config-age', 'x-config-index', 'x-request-id'];
     const headersOf = async (method: Method): Promise<readonly string[]> => {
       const { headers } = await world.asAdmin(method, `${config}${query}`).expect(200);

@@ -21,8 +21,8 @@ const previewOf = async (path: string) =>
   (await world.asAdmin('delete', `${path}?dryRun=true`).set('If-Match', '"0"').expect(200)).body;
 const isInADay = (text = ''): boolean => Math.abs(Date.parse(text) - Date.now() - 24 * 3_600_000) < 3_600_000;
 
-describe('a deletion that is only asked what it would do', () => {
-  it('names a project, its environments, and until when they can be brought back', async () => {
+describe('a deletion dry run', () => {
+  it('reports a project, its environments and the restore deadline', async () => {
     const shop = await world.aProject();
     const live = await anEnvironment(shop);
     for (const place of [shop, shop, live]) await world.aConfig(place, schema);
@@ -36,7 +36,7 @@ describe('a deletion that is only asked what it would do', () => {
     await world.asAdmin('get', `/v1/projects/${live.id}`).expect(200);
   });
 
-  it('names where a config is, and which environments have it from there', async () => {
+  it("reports a config's project and the environments that have it", async () => {
     const shop = await world.aProject();
     const live = await anEnvironment(shop);
     const { key } = await world.aConfig(shop, schema);
@@ -51,7 +51,7 @@ describe('a deletion that is only asked what it would do', () => {
     await world.asAdmin('get', `/v1/projects/${shop.id}/configs/${key}`).expect(200);
   });
 
-  it('is refused as the deletion would be', async () => {
+  it('fails in the same cases as the deletion', async () => {
     const unused = await world.aSchema();
     const user = await world.aUser();
     const { restorableUntil, ...preview } = await previewOf(`/v1/schemas/${unused.id}`);
@@ -71,7 +71,7 @@ describe('a deletion that is only asked what it would do', () => {
 });
 
 describe('a deleted project', () => {
-  it('is nowhere, and comes back within a day with its environments, configs, members and API keys', async () => {
+  it('is hidden everywhere and can be restored with its environments, configs, members and API keys', async () => {
     const shop = await world.aProject();
     const live = await anEnvironment(shop);
     const member = await world.aMember(shop, 'viewer');
@@ -104,7 +104,7 @@ describe('a deleted project', () => {
 });
 
 describe('a deleted schema', () => {
-  it('is nowhere, and comes back within a day with its versions, also under another name', async () => {
+  it('is hidden everywhere and can be restored with its versions, optionally under a new name', async () => {
     const { id, name } = await world.aSchema();
     const path = `/v1/schemas/${id}`;
     const $id = `https://example.com/${name}`;
@@ -132,7 +132,7 @@ describe('a deleted schema', () => {
     problemIn(await restore({}), 404, 'schema-not-found');
   });
 
-  it('says what it refers to and has to come back first', async () => {
+  it('cannot be restored before the schemas that it references', async () => {
     const $id = `https://example.com/${unique('base')}`;
     const create = async (content: object) =>
       (
@@ -152,7 +152,7 @@ describe('a deleted schema', () => {
 });
 
 describe('a deleted user', () => {
-  it('is refused at once, and comes back within a day with password and roles, but has to log in again', async () => {
+  it('loses access immediately and can be restored with password and roles, but without sessions or tokens', async () => {
     const shop = await world.aProject();
     const before = await world.aMember(shop, 'editor');
     const { userId, email, password } = before;

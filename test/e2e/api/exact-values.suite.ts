@@ -17,13 +17,13 @@ beforeAll(async () => {
   project = await world.aProject();
 });
 
-/** A busy node may answer 503 to a change, after which it asks to try again. */
+/** A busy node may respond to a write with 503, which the client should retry. */
 const isBusy = (_error: unknown, answer?: { readonly status: number }): boolean => answer?.status === 503;
 
 const withJson = (method: 'post' | 'put', path: string, body: string) =>
   world.asAdmin(method, path).set('Content-Type', 'application/json').retry(10, isBusy).send(body);
 
-it('shows any value as it was written, in every answer that has contents', async () => {
+it('preserves the exact notation of any value in every response that includes config content', async () => {
   const { id } = await world.aSchema(true);
   const key = unique('exact');
   const configs = `/v1/projects/${project.id}/configs`;
@@ -66,7 +66,7 @@ it('shows any value as it was written, in every answer that has contents', async
   }
 });
 
-it('shows the contents of schemas as they were written, in every answer that has them', async () => {
+it('preserves the exact notation of schema content in every response that includes it', async () => {
   const name = unique('exact');
   const { id } = await world.aSchema(true, name);
   const path = `/v1/schemas/${id}`;
@@ -82,7 +82,7 @@ it('shows the contents of schemas as they were written, in every answer that has
   await fc.assert(fc.asyncProperty(jsonTexts, check), { numRuns: cases(10) });
 });
 
-it('shows any value as it was written in what changesets, promotions and files would change', async () => {
+it('preserves the exact notation of any value in changeset, promotion and import diffs', async () => {
   const name = unique('exact');
   const { id: schemaId } = await world.aSchema(true, name);
   const path = `/v1/projects/${project.id}`;
@@ -125,7 +125,7 @@ it('shows any value as it was written in what changesets, promotions and files w
   await fc.assert(fc.asyncProperty(jsonTexts, check), { numRuns: cases(10) });
 });
 
-it('takes 3.0 for 3 where the API counts, and refuses what is none of its numbers', async () => {
+it('accepts 1.0 as an integer field and rejects an integer that it cannot represent', async () => {
   const config = await world.aConfig(project, await world.aSchema(true), unique('count'), 1);
   const path = `/v1/projects/${project.id}/configs/${config.key}`;
   await withJson('put', path, '{"expectedVersion":1.0,"content":2}').expect(200);
@@ -134,14 +134,14 @@ it('takes 3.0 for 3 where the API counts, and refuses what is none of its number
   expect(refused.body.errors).toEqual([expect.objectContaining({ pointer: '/expectedVersion' })]);
 });
 
-/** What a node sees while a member of the first release is there. */
+/** Simulates a cluster that still has a node on the first release. */
 function besideFirstRelease(): jest.SpyInstance {
   const { state } = world.app.get(ConsensusNode).machine;
   const seen = { clusterVersion: 1, of: state.of.bind(state), withDeleted: state.withDeleted.bind(state) };
   return jest.spyOn(ConsensusService.prototype, 'state', 'get').mockReturnValue(seen);
 }
 
-it('refuses numbers that a member of an older release would round, wherever contents and schemas are taken', async () => {
+it('rejects numbers that an older node would round, on every route that accepts content or schemas', async () => {
   const schema = await world.aSchema(true);
   const { key } = await world.aConfig(project, schema, unique('old'), 1);
   const version = besideFirstRelease();
@@ -162,7 +162,7 @@ it('refuses numbers that a member of an older release would round, wherever cont
         const content = path.startsWith('/v1/schemas') && !path.endsWith('/validate') ? `{"default":${text}}` : text;
         const refused = await withJson(method, path, `{${members}"content":${content}}`);
         const { detail } = problemIn(refused, 503, 'cluster-upgrading');
-        expect([path, detail]).toEqual([path, expect.stringContaining('when the upgrade is finished')]);
+        expect([path, detail]).toEqual([path, expect.stringContaining('after the upgrade is complete')]);
         expect(refused.headers['retry-after']).toBeDefined();
       }
     }

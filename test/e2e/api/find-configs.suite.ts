@@ -5,8 +5,8 @@ import { unique } from '../../support/world';
 let world: World;
 beforeAll(async () => void (world = await sharedWorld()));
 
-describe('a search in all projects', () => {
-  it('finds configs page by page where one has a role, and nowhere else', async () => {
+describe('searching across projects', () => {
+  it('pages through matches only in projects where the caller has a role', async () => {
     const word = unique('needle');
     const schema = await world.aSchema(true);
     const projects: TestProject[] = [];
@@ -28,7 +28,7 @@ describe('a search in all projects', () => {
     expect(await find(user, `${word}&in=key`, 1)).toEqual(mine.map(({ id }) => `${id} ${word}`));
   });
 
-  it('finds every word in keys, values and names, production first, and shows the values', async () => {
+  it('matches all words across keys, values and names, lists production first, and returns the matching values', async () => {
     const word = unique('host');
     const [schema, shop] = [await world.aSchema(true), await world.aProject()];
     const environments: TestProject[] = [];
@@ -53,7 +53,7 @@ describe('a search in all projects', () => {
     expect(body.items).toMatchObject([{ projectId: live }]);
   });
 
-  it('needs something to look for', async () => {
+  it('requires a query', async () => {
     const { body } = await world.asAdmin('get', '/v1/configs').expect(400);
     expect(body.errors).toMatchObject([{ parameter: 'q' }]);
   });

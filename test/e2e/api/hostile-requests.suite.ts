@@ -25,14 +25,18 @@ describe('a diff', () => {
     Object.fromEntries(Array.from({ length: 30_000 }, (_, n) => [`${letter}${n}`, n]));
 
   it.each<[string, object, object]>([
-    ['many changes under a long name', { [name]: new Array(30_000).fill(0) }, { [name]: new Array(30_000).fill(1) }],
-    ['every member renamed', numbered('k'), numbered('j')],
+    [
+      'many changes under a long field name',
+      { [name]: new Array(30_000).fill(0) },
+      { [name]: new Array(30_000).fill(1) },
+    ],
+    ['every field renamed', numbered('k'), numbered('j')],
     [
       'one change',
       { rows: Array.from({ length: 50_000 }, (_, n) => n), port: 1 },
       { rows: Array.from({ length: 50_000 }, (_, n) => n), port: 2 },
     ],
-  ])('of large contents is small and correct: %s', async (_what, from, to) => {
+  ])('is small and correct for large contents with %s', async (_what, from, to) => {
     const { key } = await world.aConfig(project, anything, unique('large'), from);
     const path = `/v1/projects/${project.id}/configs/${key}`;
     await world.asAdmin('put', path).send({ content: to, expectedVersion: 1 }).expect(200);
@@ -50,7 +54,7 @@ describe('a diff', () => {
 });
 
 describe('an error', () => {
-  it('tells little of long names', async () => {
+  it('truncates long names', async () => {
     const { id } = await world.aSchema({ additionalProperties: { items: { type: 'integer' } } });
     const content = { ['k'.repeat(500_000)]: new Array(100).fill('x') };
     const { text } = await world.asAdmin('post', `/v1/schemas/${id}/validate`).send({ content }).expect(200);
@@ -61,7 +65,7 @@ describe('an error', () => {
     expect(refused.text.length).toBeLessThan(littleBytes);
   });
 
-  it('counts what it does not tell', async () => {
+  it('reports the number of omitted errors', async () => {
     const refuse = async (members: number) => {
       const body = Object.fromEntries(Array.from({ length: members }, (_, n) => [`m${n}`, 0]));
       return problemIn(await world.asAdmin('post', '/v1/projects').send(body), 400, 'validation-failed');
@@ -73,7 +77,7 @@ describe('an error', () => {
   });
 });
 
-describe('a body of somebody unknown', () => {
+describe('an unauthenticated request body', () => {
   const packed = gzipSync(`{"content":${'['.repeat(2_000_000)}`);
   const post = (path: string, authorization = '') =>
     sendRaw(
@@ -88,20 +92,20 @@ describe('a body of somebody unknown', () => {
     ['/v1/schemas/x/validate', 401, 'Authorization: Bearer a.b.c\r\n'],
     ['/nowhere', 404, ''],
     ['/health', 405, ''],
-  ])('is not unpacked: %s is %i', async (path, status, authorization) => {
+  ])('is not decompressed: %s returns %i', async (path, status, authorization) => {
     const parse = jest.spyOn(JSON, 'parse');
     expect((await post(path, authorization)).status).toBe(status);
     expect(parse.mock.calls.filter(([text]) => text.length > 100_000)).toEqual([]);
     parse.mockRestore();
   });
 
-  it('is refused by its size where credentials are expected', async () => {
+  it('is rejected by size on the login route', async () => {
     const login = world.http('post', '/v1/auth/login').send({ email: 'a', password: 'x'.repeat(20_000) });
     problemIn(await login, 413, 'payload-too-large');
   });
 });
 
-it('a connection that the machine has no room for takes no other with it', async () => {
+it('keeps serving after the operating system fails to accept a connection', async () => {
   const server = world.app.getHttpServer() as Server;
   server.emit('error', Object.assign(new Error('accept ENOBUFS'), { syscall: 'accept' }));
   await world.http('get', '/health').expect(200);

@@ -14,29 +14,29 @@ beforeAll(async () => {
   schema = await world.aSchema({});
 });
 
-/** As JSON text, because JavaScript's own serializer would not write all of them. */
+/** Written as JSON text, because JSON.stringify would not produce all of these. */
 const strings = {
   'a NUL': '"a\\u0000b"',
   'a lone surrogate': '"\\ud800"',
   'a lone low surrogate': '"x\\udfff"',
   '9 kB': JSON.stringify('n'.repeat(9000)),
-  '9 kB of four bytes each': JSON.stringify('😀'.repeat(2250)),
+  '9 kB of four-byte characters': JSON.stringify('😀'.repeat(2250)),
 };
 
-/** Every place of a request where a text is kept. `*` is where the string goes, `~` where its inside goes. */
+/** Every request field that stores a string. `*` is replaced by the quoted string and `~` by its unquoted content. */
 const places: Readonly<Record<string, () => readonly [Method, string, string]>> = {
-  'the e-mail of a user': () => ['post', '/v1/users', '{"email":*,"password":"12345678"}'],
+  'the email of a user': () => ['post', '/v1/users', '{"email":*,"password":"12345678"}'],
   'the name of a user': () => [
     'post',
     '/v1/users',
     `{"email":"${unique('u')}@example.com","password":"12345678","name":*}`,
   ],
-  'a changed name of a user': () => ['patch', `/v1/users/${world.admin.userId}`, '{"name":*}'],
-  'a changed e-mail': () => ['patch', `/v1/users/${world.admin.userId}`, '{"email":*}'],
+  'an updated user name': () => ['patch', `/v1/users/${world.admin.userId}`, '{"name":*}'],
+  'an updated email': () => ['patch', `/v1/users/${world.admin.userId}`, '{"email":*}'],
   'the name of a project': () => ['post', '/v1/projects', '{"name":*}'],
   'the description of a project': () => ['patch', `/v1/projects/${project.id}`, '{"description":*}'],
   'the user of a role': () => ['post', `/v1/projects/${project.id}/roles`, '{"userId":*,"role":"viewer"}'],
-  'the e-mail of a role': () => ['post', `/v1/projects/${project.id}/roles`, '{"email":*,"role":"viewer"}'],
+  'the email of a role': () => ['post', `/v1/projects/${project.id}/roles`, '{"email":*,"role":"viewer"}'],
   'the name of a schema': () => ['post', '/v1/schemas', '{"name":*,"content":{}}'],
   'the description of a schema': () => [
     'post',
@@ -58,8 +58,8 @@ const places: Readonly<Record<string, () => readonly [Method, string, string]>> 
     `/v1/projects/${project.id}/configs`,
     '{"key":"x","schemaId":*,"content":1}',
   ],
-  'an e-mail at the login': () => ['post', '/v1/auth/login', '{"email":*,"password":"x"}'],
-  'a password at the login': () => ['post', '/v1/auth/login', `{"email":"${unique('u')}@example.com","password":*}`],
+  'a login email': () => ['post', '/v1/auth/login', '{"email":*,"password":"x"}'],
+  'a login password': () => ['post', '/v1/auth/login', `{"email":"${unique('u')}@example.com","password":*}`],
   'a refresh token': () => ['post', '/v1/auth/refresh', '{"refreshToken":*}'],
 };
 
@@ -76,14 +76,14 @@ async function requireHealthy(): Promise<void> {
 
 describe.each(Object.entries(strings))('%s', (_what, json) => {
   it.each(Object.entries(places))(
-    'as %s is refused cleanly, and the database goes on taking what follows',
+    'is rejected cleanly as %s, and the database keeps accepting writes',
     async (_place, make) => {
       const [method, path, body] = make();
       const answer = await world
         .asAdmin(method, path)
         .type('application/json')
         .send(body.replace('*', () => json).replace('~', () => json.slice(1, -1)));
-      // A URI has an escape for a NUL: what is indexed is the normalised one.
+      // A URI can escape a NUL, and the normalized form is what gets indexed.
       if (answer.status === 201 && body.includes('~')) expect(answer.body.schemaUri).toBe('https://example.com/a%00b');
       else {
         expect(answer.status).toBeLessThan(500);
@@ -93,7 +93,7 @@ describe.each(Object.entries(strings))('%s', (_what, json) => {
     },
   );
 
-  it('in a content is refused or kept, never changed', async () => {
+  it('is either rejected or preserved exactly in config content', async () => {
     const body = (key: string) => `{"key":"${key}","schemaId":"${schema.id}","content":{"v":${json},"n":{${json}:1}}}`;
     const key = unique('config');
     const answer = await world
@@ -109,14 +109,14 @@ describe.each(Object.entries(strings))('%s', (_what, json) => {
   });
 });
 
-describe('texts in other places', () => {
+describe('hostile strings outside the body', () => {
   it.each([
     ['a path', () => world.asAdmin('get', `/v1/projects/${project.id}/configs/a%00b`)],
     ['a long path', () => world.asAdmin('get', `/v1/users/${'x'.repeat(5000)}`)],
     ['a surrogate in a path', () => world.asAdmin('get', '/v1/users/%ed%a0%80')],
     ['a deleted key', () => world.asAdmin('delete', `/v1/projects/${project.id}/configs/${'x'.repeat(900)}`)],
     [
-      'a long key in a history',
+      'a long key in a revisions path',
       () => world.asAdmin('get', `/v1/projects/${project.id}/configs/${'x'.repeat(900)}/revisions`),
     ],
     ['a long search', () => world.asAdmin('get', `/v1/projects?q=${'x'.repeat(5000)}`)],
@@ -125,18 +125,18 @@ describe('texts in other places', () => {
       'a cursor with a NUL',
       () => world.asAdmin('get', `/v1/users?cursor=${Buffer.from('["\\u0000"]').toString('base64url')}`),
     ],
-  ])('%s are refused, or find nothing', async (_what, send) => {
+  ])('do not cause a server error in %s', async (_what, send) => {
     const answer = await send();
     expect(answer.status).toBeLessThan(500);
     await requireHealthy();
   });
 
-  it('are kept when they are only unusual', async () => {
+  it('are stored if they are merely unusual', async () => {
     const name = '\u202eevil\u2028\ufeff 😀 \u0001';
     const { body } = await world.asAdmin('post', '/v1/projects').send({ name }).expect(201);
     expect((await world.asAdmin('get', `/v1/projects/${body.id}`).expect(200)).body.name).toBe(name.trim());
     await requireHealthy();
-    await eventually('it is in the audit', async () => {
+    await eventually('the audit record exists', async () => {
       const found = await world.asAdmin('get', `/v1/audit?projectId=${body.id}`);
       return found.body.items.length === 1;
     });

@@ -9,7 +9,7 @@ interface Write {
   readonly path: string;
   readonly body?: object;
   readonly status: number;
-  /** What is shown by the first answer only. */
+  /** A field that only the first response includes. */
   readonly secret?: 'apiKey';
 }
 
@@ -60,7 +60,7 @@ const writes: Readonly<Record<string, () => Write | Promise<Write>>> = {
   'a new API key': () => ({
     method: 'post',
     path: `/v1/projects/${project.id}/api-key/regenerate`,
-    // Its end is on record too, and must not come between these tests.
+    // The key's expiry also writes an audit record, which must not happen during these tests.
     body: { gracePeriodSeconds: 3600 },
     status: 200,
     secret: 'apiKey',
@@ -123,8 +123,8 @@ const send = async ({ method, path, body }: Write, key: string): Promise<Respons
 const without = (body: object, name: string | undefined): object =>
   Object.fromEntries(Object.entries(body).filter(([member]) => member !== name));
 
-describe.each(Object.entries(writes))('%s twice with one key', (_what, prepare) => {
-  it('happens once and is answered the same way, without a secret; another request is refused', async () => {
+describe.each(Object.entries(writes))('%s twice with the same Idempotency-Key', (_what, prepare) => {
+  it('is applied once and returns the same response without secrets, and a different request is rejected', async () => {
     const [write, key] = [await prepare(), unique('once')];
     const first = await send(write, key);
     expect([first.status, first.text]).toEqual([write.status, expect.any(String)]);
@@ -146,19 +146,19 @@ describe.each(Object.entries(writes))('%s twice with one key', (_what, prepare) 
 });
 
 describe('an Idempotency-Key', () => {
-  it('keeps a rejection too', async () => {
+  it('also replays a rejection', async () => {
     const path = await aConfigPath();
     const early: Write = { method: 'put', path, body: { content: 1, expectedVersion: 2 }, status: 409 };
     const key = unique('once');
     problemIn(await send(early, key), 409, 'version-conflict');
     await world.asAdmin('put', path).send({ content: 2, expectedVersion: 1 }).expect(200);
-    // By now the same request would succeed; its first outcome stands.
+    // The request would succeed now, but its first outcome is replayed.
     problemIn(await send(early, key), 409, 'version-conflict');
     const other: Write = { ...early, body: { content: 3, expectedVersion: 2 }, status: 422 };
     problemIn(await send(other, key), 422, 'idempotency-mismatch');
   });
 
-  it('is one of the actor, for one request: on another path it is refused, and others may have the same', async () => {
+  it('is scoped to one user and one request, so it is rejected on another path but free for other users', async () => {
     const [ada, key] = [await world.aMember(project, 'admin'), unique('once')];
     const [mine, hers] = [await aConfigPath(), await aConfigPath()];
     const change = { content: 7, expectedVersion: 1 };
@@ -173,7 +173,7 @@ describe('an Idempotency-Key', () => {
     expect((await asAda.expect(200)).body).toMatchObject({ version: 3, updatedBy: ada.userId });
   });
 
-  it('gives the outcome even when the change has taken the right to repeat it', async () => {
+  it("replays the outcome even if the change revoked the caller's permission", async () => {
     const ada = await world.aMember(project, 'admin');
     const leave = () =>
       world.as(ada, 'delete', `/v1/projects/${project.id}/roles/${ada.userId}`).set('Idempotency-Key', 'leave').send();
@@ -182,7 +182,7 @@ describe('an Idempotency-Key', () => {
     await world.as(ada, 'get', `/v1/projects/${project.id}`).expect(404);
   });
 
-  it('gives the same outcome to many at the same time', async () => {
+  it('returns the same outcome to concurrent requests', async () => {
     const [path, key] = [await aConfigPath(), unique('once')];
     const change: Write = { method: 'put', path, body: { content: 'once', expectedVersion: 1 }, status: 200 };
     const answers = await Promise.all(Array.from({ length: 16 }, () => send(change, key)));
@@ -190,7 +190,7 @@ describe('an Idempotency-Key', () => {
     expect((await world.asAdmin('get', path).expect(200)).body.version).toBe(2);
   });
 
-  it('is of no use on /auth, where nothing is kept', async () => {
+  it('is ignored on /auth, where outcomes are not stored', async () => {
     const { email, password: secret } = await world.aUser();
     const logIn = async () =>
       world

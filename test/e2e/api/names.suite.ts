@@ -14,7 +14,7 @@ beforeAll(async () => {
 
 const loginOf = (email: string): string => email.split('@')[0] ?? '';
 
-/** Who made and who last changed a config, by every route that tells it. */
+/** Returns the names of a config's creator and last editor from every route that reports them. */
 async function namesFor(reader: Asks, key: string): Promise<readonly (readonly [string | null, string | null])[]> {
   const get = async (path: string) => (await world.as(reader, 'get', path).expect(200)).body;
   const at = `/v1/projects/${shop.id}/configs`;
@@ -32,8 +32,8 @@ async function namesFor(reader: Asks, key: string): Promise<readonly (readonly [
   ];
 }
 
-describe('whoever changed a config', () => {
-  it('is known by the address to those who may see it, and by the login to all other readers', async () => {
+describe('the author of a change', () => {
+  it('is shown by email address to users who may see it, and by login name to all others', async () => {
     const [editor, viewer, lead] = [
       await world.aMember(shop, 'editor'),
       await world.aMember(shop, 'viewer'),
@@ -48,7 +48,7 @@ describe('whoever changed a config', () => {
     const token = await world.as(viewer, 'post', `/v1/users/${viewer.userId}/tokens`).send({ name: unique('ci') });
     const program = { accessToken: token.body.token };
     const everywhere = <T>(names: T): readonly T[] => Array.from({ length: 5 }, () => names);
-    // A system administrator is no member, so the list of members does not tell the address.
+    // A system administrator is not a project member, so the member list does not reveal their address.
     expect(await namesFor(viewer, key)).toEqual(everywhere([loginOf(adminEmail), editor.email]));
     expect(await namesFor(lead, key)).toEqual(everywhere([adminEmail, editor.email]));
     expect(await namesFor(world.admin, key)).toEqual(everywhere([adminEmail, editor.email]));
@@ -60,7 +60,7 @@ describe('whoever changed a config', () => {
     expect(await namesFor(lead, key)).toEqual(everywhere([adminEmail, null]));
   });
 
-  it('is named by changesets in the same way', async () => {
+  it('is named the same way in changesets', async () => {
     const [viewer, lead] = [await world.aMember(shop, 'viewer'), await world.aMember(shop, 'admin')];
     const { key } = await world.aConfig(shop, schema);
     const item = { projectId: shop.id, key, operation: 'update', content: { port: 2 }, expectedVersion: 1 };
@@ -80,7 +80,7 @@ describe('whoever changed a config', () => {
 });
 
 describe('the last change in a project', () => {
-  it('is told to whoever sees the project, a deletion too', async () => {
+  it('is reported to project members, including deletions', async () => {
     const [busy, quiet, hidden] = [await world.aProject(), await world.aProject(), await world.aProject()];
     const viewer = await world.aMember(busy, 'viewer');
     const lead = await world.aMember(busy, 'admin');
@@ -97,7 +97,7 @@ describe('the last change in a project', () => {
     expect((await world.asAdmin('get', path).expect(200)).body.items).toHaveLength(2);
   });
 
-  it('may be one in an environment that the reader sees', async () => {
+  it('can come from an environment that the caller can see', async () => {
     const busy = await world.aProject();
     const viewer = await world.aMember(busy, 'viewer');
     const own = await world.aConfig(busy, schema);
@@ -119,7 +119,7 @@ describe('the last change in a project', () => {
 });
 
 describe('the schema of a config', () => {
-  it('is told by name, in each version and in what a changeset would and did change', async () => {
+  it('is named in revisions, changesets and dry runs', async () => {
     const [before, after] = [await world.aSchema({}), await world.aSchema({})];
     const { key } = await world.aConfig(shop, before);
     const path = `/v1/projects/${shop.id}/configs/${key}`;
@@ -149,7 +149,7 @@ describe('the schema of a config', () => {
     expect(away.body.items).toMatchObject([{ previousSchema: next, schema: null }]);
   });
 
-  it('is the one that was tried, where a dry run finds something wrong with it', async () => {
+  it('is the attempted one if a dry run reports errors', async () => {
     const strict = await world.aSchema({ type: 'string' });
     const { key } = await world.aConfig(shop, schema);
     const item = { projectId: shop.id, key, operation: 'update', content: 1, expectedVersion: 1, schemaId: strict.id };
@@ -166,7 +166,7 @@ describe('the schema of a config', () => {
 });
 
 describe('an audit record', () => {
-  it('names what it is about, and where that is', async () => {
+  it('names its subject and project', async () => {
     const lead = await world.aMember(shop, 'admin');
     const live = (await world.as(lead, 'post', `/v1/projects/${shop.id}/environments`).send({ name: 'live' })).body;
     const { key } = await world.aConfig(live, schema);
@@ -191,7 +191,7 @@ describe('an audit record', () => {
     expect(items).toMatchObject([{ subject: gone }]);
   });
 
-  it('names who logged in, whose record has no actor', async () => {
+  it('names the user for a login, which has no actor', async () => {
     const user = await world.aUser();
     const { items } = (await world.asAdmin('get', '/v1/audit?command=session.begin&limit=1').expect(200)).body;
     expect(items).toMatchObject([

@@ -13,7 +13,7 @@ beforeAll(async () => {
 });
 
 describe('a note', () => {
-  it('is kept with every change of a config and of a schema, and in the audit trail', async () => {
+  it('is stored with every config and schema change, and in the audit log', async () => {
     const key = unique('noted');
     const at = `/v1/projects/${shop.id}/configs`;
     const content = { port: 1 };
@@ -49,8 +49,8 @@ describe('a note', () => {
   });
 });
 
-describe('while a member of the cluster runs an older build', () => {
-  it('whoever needs more than it understands is told to wait, and nobody else notices', async () => {
+describe('a cluster with a node on an older release', () => {
+  it('returns 503 only for features that need the newer release', async () => {
     const at = `/v1/projects/${shop.id}/configs`;
     const config = { key: unique('early'), schemaId: schema.id, content: { port: 1 } };
     const { state } = world.app.get(ConsensusService);

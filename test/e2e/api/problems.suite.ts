@@ -35,7 +35,7 @@ describe('a problem document', () => {
     },
   );
 
-  it('is shown here for every code of the catalogue that needs neither a fault nor time to pass', () => {
+  it('is covered by a test for every problem code in the catalog', () => {
     const elsewhere: Readonly<Record<string, readonly string[]>> = {
       'e2e/access/sessions-and-projects.suite.ts': ['token-expired', 'token-reused'],
       'e2e/access/rate-limits.suite.ts': ['rate-limited'],
@@ -81,16 +81,16 @@ describe('a problem document', () => {
   });
 });
 
-it('is held against the OpenAPI document, which names its code', async () => {
+it('checks problem responses against the codes listed in the OpenAPI document', async () => {
   const path = '/v1/projects/none';
   const { status, type, text } = await shop.admin('get', path).expect(404);
   checkAnswer('get', path, { status, type, text });
   const another = { status, type, text: text.replaceAll('project-not-found', 'schema-not-found') };
-  expect(() => checkAnswer('get', path, another)).toThrow(/404 schema-not-found.*does not name/);
+  expect(() => checkAnswer('get', path, another)).toThrow(/404 schema-not-found.*does not list/);
 });
 
-describe('what a problem tells', () => {
-  it('what is wrong first, in a sentence', async () => {
+describe('problem details', () => {
+  it('describe the first error in a sentence', async () => {
     const detailOf = async (answer: Promise<Response>) => problemIn(await answer, 400, 'validation-failed').detail;
     const create = (body: string) => shop.text('post', '/v1/projects', body).then((answer) => answer);
     expect(await detailOf(create('[]'))).toBe('The body must be a JSON object.');
@@ -98,28 +98,28 @@ describe('what a problem tells', () => {
     const granted = shop.admin('post', shop.at('/roles'), { role: 'viewer' }).then((answer) => answer);
     expect(await detailOf(granted)).toBe('The body must have either userId or email.');
     const listed = shop.admin('get', '/v1/projects?cursor=nonsense').then((answer) => answer);
-    expect(await detailOf(listed)).toBe('cursor: must be the nextCursor of a page of this list');
+    expect(await detailOf(listed)).toBe('cursor: must be a nextCursor returned by this list');
   });
 
-  it('which methods a path has', async () => {
+  it('list the allowed methods of a path', async () => {
     const { headers } = await shop.admin('patch', shop.config());
     expect(headers['allow']).toBe('DELETE, GET, HEAD, PUT');
   });
 
-  it('which version is current', async () => {
+  it('include the current version', async () => {
     const stale = shop.admin('put', shop.config(), { content: { port: 1 }, expectedVersion: 7 });
     expect(problemIn(await stale, 409, 'version-conflict').currentVersion).toBe(1);
     const mismatch = shop.admin('delete', shop.config()).set('If-Match', '"1"');
     expect(problemIn(await mismatch, 412, 'version-conflict').currentVersion).toBe(1);
   });
 
-  it('which reference leads nowhere', async () => {
+  it('name an unresolvable reference', async () => {
     const lost = 'https://schemas.example.com/lost';
     const answer = shop.admin('post', '/v1/schemas', { name: unique('schema'), content: { $ref: lost } });
     expect(JSON.stringify(problemIn(await answer, 422, 'schema-invalid').errors)).toContain(lost);
   });
 
-  it('which configs a schema would break', async () => {
+  it('list the configs that a schema change would break', async () => {
     const { schema, project, key } = shop;
     const answer = shop.admin('put', `/v1/schemas/${schema.id}`, { content: { type: 'string' }, expectedVersion: 1 });
     expect(problemIn(await answer, 409, 'schema-breaks-configs').breaks).toEqual([
@@ -127,7 +127,7 @@ describe('what a problem tells', () => {
     ]);
   });
 
-  it('no API key', async () => {
+  it('never include the API key', async () => {
     const { apiKey } = shop.project;
     const answer = await world.http('get', `/v1/read/${apiKey}/none`);
     problemIn(answer, 404, 'config-not-found');
@@ -135,12 +135,12 @@ describe('what a problem tells', () => {
   });
 });
 
-it('takes values that only look dangerous', async () => {
+it('accepts values that only look dangerous', async () => {
   for (const value of ['1.0', '1E2', '-0', '9007199254740991', '"\\ud83d\\ude00"', '"\\u0000"', nested(100)])
     await shop.content(value).expect(200);
 });
 
-it('answers what no client library sends', async () => {
+it('responds to raw requests that no client library would send', async () => {
   const head = (...lines: readonly string[]): string => [...lines, '', ''].join('\r\n');
   expect((await sendRaw(world.url, head('GET /v1/auth/me HTTP/1.0'))).status).toBe(401);
   const unreadable = await sendRaw(world.url, head('nonsense'));

@@ -4,7 +4,7 @@ import { sharedWorld } from '../../support/one-node';
 import { problemIn } from '../../support/problem';
 import type { TestProject, World } from '../../support/world';
 
-/** Schemas and documents of schemastore.org. */
+/** Schemas and documents from schemastore.org. */
 const store = join(__dirname, '..', '..', 'schemastore');
 const foldersIn = (path: string): readonly string[] =>
   readdirSync(path, { withFileTypes: true }).flatMap((entry) => (entry.isDirectory() ? [entry.name] : []));
@@ -18,10 +18,10 @@ const textsIn = (...path: readonly string[]): readonly { readonly name: string; 
     text: readFileSync(join(folder, file), 'utf8'),
   }));
 };
-/** Members in the order that `JSON.parse` keeps, strings and numbers as `JSON.stringify` prints them. */
+/** Fields in the order that `JSON.parse` keeps, and strings and numbers as `JSON.stringify` prints them. */
 const canonical = (text: string): string => JSON.stringify(JSON.parse(text));
 
-describe('schemas of schemastore.org', () => {
+describe('schemas from schemastore.org', () => {
   let world: World;
   let project: TestProject;
   beforeAll(async () => {
@@ -35,7 +35,7 @@ describe('schemas of schemastore.org', () => {
   const bodyOf = (key: string, schemaId: string, content: string): string =>
     `{"key":${JSON.stringify(key)},"schemaId":${JSON.stringify(schemaId)},"content":${content}}`;
 
-  it.each(folders)('%s', async (folder) => {
+  it.each(folders)('validates the examples of %s', async (folder) => {
     const schemaText = readFileSync(join(store, folder, 'schema.json'), 'utf8');
     const created = await send('/v1/schemas', `{"name":${JSON.stringify(folder)},"content":${schemaText}}`);
     expect([created.status, created.text]).toEqual([201, expect.any(String)]);
@@ -49,7 +49,7 @@ describe('schemas of schemastore.org', () => {
       const key = `${folder}.${name}`;
       const answer = await send(configs(), bodyOf(key, id, text));
       if (answer.status !== 201)
-        throw new Error(`${key} is valid, but: ${answer.status} ${answer.text.slice(0, 2000)}`);
+        throw new Error(`${key} is valid but was rejected: ${answer.status} ${answer.text.slice(0, 2000)}`);
       const config = await world.asAdmin('get', `${configs()}/${key}`).expect(200);
       expect(JSON.stringify(config.body.content)).toBe(canonical(text));
       const read = await world.http('get', `/v1/read/${project.apiKey}/${key}?raw=true`).expect(200);

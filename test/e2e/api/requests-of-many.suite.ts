@@ -15,7 +15,7 @@ beforeEach(async () => {
   shop = await world.aProject();
 });
 
-it('ends with its undo, and then another end may be chosen', async () => {
+it('closes a temporary change when it is reverted, which allows a new one', async () => {
   const key = await requests.aConfig(shop);
   const until = new Date(Date.now() + 3_600_000).toISOString();
   const { id } = (await requests.open(world.admin, [update(shop, key, 2)], { until }).expect(201)).body;
@@ -25,8 +25,8 @@ it('ends with its undo, and then another end may be chosen', async () => {
   await requests.open(world.admin, [update(shop, key, 3, 3)], { until }).expect(201);
 });
 
-describe('what prepares many changes', () => {
-  it('leaves requests: a promotion and a file', async () => {
+describe('promotions and imports', () => {
+  it('can open change requests', async () => {
     const key = await requests.aConfig(shop);
     const owner = await world.aMember(shop, 'admin');
     const live = await world.asAdmin('post', `/v1/projects/${shop.id}/environments`).send({ name: 'live' }).expect(201);
@@ -52,7 +52,7 @@ describe('what prepares many changes', () => {
     file.schemas['a new one'] = {};
     file.configs[key].schema = 'a new one';
     problemIn(await world.asAdmin('post', `${into}&request=true`).send(file), 404, 'schema-not-found');
-    // Refused, an import leaves no schema behind either.
+    // A rejected import does not create schemas either.
     const tried = await world.asAdmin('post', `${into}&dryRun=true`).send(file).expect(200);
     expect(tried.body).toMatchObject({ valid: false, schemas: ['a new one'] });
     problemIn(await world.asAdmin('post', into).send(file), 403, 'approval-required');
@@ -61,13 +61,13 @@ describe('what prepares many changes', () => {
     expect(urgent.body).toMatchObject({ schemas: ['a new one'], changesets: [{}] });
   });
 
-  it('marks in a dry run what the source has for a limited time', async () => {
+  it('flag temporary source values in a dry run', async () => {
     const key = await requests.aConfig(shop);
     const live = await world.asAdmin('post', `/v1/projects/${shop.id}/environments`).send({ name: 'live' }).expect(201);
     const until = new Date(Date.now() + 3_600_000).toISOString();
     const { id } = (await requests.open(world.admin, [update(shop, key, 2)], { until }).expect(201)).body;
     expect((await requests.configOf(shop, key)).body).toMatchObject({ until, untilBy: id });
-    // Two ends of one value could not both be kept, so the second request is refused and leaves nothing behind.
+    // A config can have only one temporary change, so the second change request is rejected and not left open.
     const second = requests.open(world.admin, [update(shop, key, 3, 2)], { until });
     expect(problemIn(await second, 409, 'request-not-ready').detail).toContain(id);
     const left = await world.asAdmin('get', `/v1/requests?projectId=${shop.id}&state=open`).expect(200);
@@ -77,7 +77,7 @@ describe('what prepares many changes', () => {
   });
 });
 
-it('takes as much as a changeset', async () => {
+it('accepts a change request as large as a changeset', async () => {
   const schema = await world.aSchema({});
   const items = ['one', 'two', 'three'].map((key) => ({
     ...{ projectId: shop.id, key, operation: 'create', schemaId: schema.id },

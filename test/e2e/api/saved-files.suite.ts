@@ -5,7 +5,7 @@ import { problemIn } from '../../support/problem';
 import type { TestProject, World } from '../../support/world';
 import { unique } from '../../support/world';
 
-/** One document of schemastore.org for each of its schemas, as people have them in their repositories. */
+/** One real-world document for each schema from schemastore.org. */
 const store = join(__dirname, '..', '..', 'schemastore');
 const documents = readdirSync(store, { withFileTypes: true }).flatMap((folder) => {
   if (!folder.isDirectory()) return [];
@@ -16,7 +16,7 @@ const documents = readdirSync(store, { withFileTypes: true }).flatMap((folder) =
 const mark = '\ufeff';
 const withCrLf = (text: string): string => text.replaceAll('\n', '\r\n');
 const utf16 = (text: string): Buffer => Buffer.from(text, 'utf16le');
-/** As Windows-1252 has them; the first quote begins the name of a member. */
+/** Inserts a Windows-1252 é into the first field name. */
 const cp1252 = (text: string): Buffer => Buffer.from(text.replace('"', '"\u00e9'), 'latin1');
 const cell = (text: string): string => (/[",\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text);
 
@@ -25,30 +25,34 @@ const kept: readonly (readonly [how: string, save: Save])[] = [
   ['Visual Studio, with a byte-order mark', (text) => mark + text],
   ['Notepad, with CRLF', withCrLf],
   ['Notepad, with both', (text) => mark + withCrLf(text)],
-  ['an old Macintosh, with CR', (text) => text.replaceAll('\n', '\r')],
+  ['classic Mac OS, with CR', (text) => text.replaceAll('\n', '\r')],
   ['an editor that indents with tabs', (text) => text.replaceAll('  ', '\t')],
-  ['a program that escapes all but ASCII', (text) => text.replace(/[^ -~\s]/g, escaped)],
+  ['a program that escapes non-ASCII characters', (text) => text.replace(/[^ -~\s]/g, escaped)],
 ];
 const refused: readonly (readonly [how: string, save: Save, told: string])[] = [
   ['PowerShell, in UTF-16', (text) => utf16(mark + text), 'The body is UTF-16, at least from line 1 on. Save the file'],
   ['PowerShell, in big-endian UTF-16', (text) => utf16(mark + text).swap16(), 'The body is UTF-16'],
-  ['a program that writes UTF-16 without its mark', utf16, 'UTF-16'],
-  ['an old editor, in Windows-1252', cp1252, 'The body is not UTF-8: there is 0xE9 at line'],
-  ['a spreadsheet, in one cell', cell, 'Quotes are doubled here, as spreadsheets save them'],
-  ['a spreadsheet, a cell each line', (text) => text.split('\n').map(cell).join('\r\n'), 'Quotes are doubled here'],
-  ['a spreadsheet, below a title', (text) => `config\r\n${cell(text)}`, 'This looks like CSV, as spreadsheets save it'],
-  ['a word processor, with its own quotes', (text) => text.replace(/"([^"]*)"/g, '“$1”'), 'The typographic quote “'],
-  ['a web page, with special spaces', (text) => `\u00a0${text}`, 'There is U+00A0, a special space'],
+  ['a program that writes UTF-16 without a byte order mark', utf16, 'UTF-16'],
+  ['an old editor, in Windows-1252', cp1252, 'The body is not UTF-8: found 0xE9 at line'],
+  ['a spreadsheet, in one cell', cell, 'Quotes are doubled here, as in a spreadsheet export'],
+  ['a spreadsheet, one cell per line', (text) => text.split('\n').map(cell).join('\r\n'), 'Quotes are doubled here'],
+  ['a spreadsheet, below a header', (text) => `config\r\n${cell(text)}`, 'This looks like CSV from a spreadsheet'],
+  [
+    'a word processor, with typographic quotes',
+    (text) => text.replace(/"([^"]*)"/g, '“$1”'),
+    'The typographic quote “',
+  ],
+  ['a web page, with non-breaking spaces', (text) => `\u00a0${text}`, 'Found the special space U+00A0'],
   ['a chat, in a Markdown fence', (text) => `\`\`\`json\n${text}\`\`\``, 'A Markdown fence (```) is not JSON'],
   ['VS Code, with a comment', (text) => `// ours\n${text}`, 'Comments are not JSON: remove them, at line 1'],
-  ['VS Code, with a comma at the end', (text) => text.replace(/\s*([}\]])\s*$/, ',\n$1'), 'There is a comma before '],
+  ['VS Code, with a trailing comma', (text) => text.replace(/\s*([}\]])\s*$/, ',\n$1'), 'Trailing comma before '],
 ];
 
 function escaped(char: string): string {
   return `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`;
 }
 
-describe('documents of schemastore.org as the content of a config, saved by', () => {
+describe('config content from real-world files', () => {
   let world: World;
   let project: TestProject;
   let path: string;
@@ -67,7 +71,7 @@ describe('documents of schemastore.org as the content of a config, saved by', ()
       .serialize((bytes: unknown) => bytes as string)
       .send(Buffer.concat([Buffer.from('{"content":'), Buffer.from(content as string), Buffer.from('}')]));
 
-  it.each(kept)('%s: are kept', async (_how, save) => {
+  it.each(kept)('is accepted if saved by %s', async (_how, save) => {
     for (const text of documents) {
       await put('0').expect(200);
       const answer = await put(save(text));
@@ -77,7 +81,7 @@ describe('documents of schemastore.org as the content of a config, saved by', ()
     }
   });
 
-  it.each(refused)('%s: are refused for that', async (_how, save, told) => {
+  it.each(refused)('is rejected with the cause if saved by %s', async (_how, save, told) => {
     for (const text of documents)
       expect(problemIn(await put(save(text)), 400, 'malformed-json').detail).toContain(told);
   });

@@ -21,8 +21,8 @@ async function anOwnedSchema() {
 const closer = { ...portSchema, properties: { port: { type: 'integer', minimum: 1024 } } };
 const looser = { ...portSchema, properties: { ...portSchema.properties, name: { type: 'string' } } };
 
-describe('an administrator of a project', () => {
-  it('makes schemas for it, and is told so when the project is missing or an environment', async () => {
+describe('a project admin', () => {
+  it('can create schemas for the project, and gets an error if the project is missing or is an environment', async () => {
     expect(await anOwnedSchema()).toMatchObject({ version: 1, projectId: shop?.id });
     expect(problemIn(await make(), 403, 'forbidden').detail).toContain(`you administer: "${shop?.name}" (${shop?.id})`);
     problemIn(await make({ projectId: other?.id }), 404, 'project-not-found');
@@ -35,7 +35,7 @@ describe('an administrator of a project', () => {
     expect(errors).toEqual([{ pointer: '/projectId', message: expect.stringContaining(`"${shop?.name}"`) }]);
   });
 
-  it('changes them, but breaks no config that they do not see, and learns nothing of it', async () => {
+  it('can update them, but cannot break or learn about configs in other projects', async () => {
     const schema = await anOwnedSchema();
     const secret = unique('secret-plan');
     await world.aConfig(other as TestProject, schema, secret, { port: 80 });
@@ -53,7 +53,7 @@ describe('an administrator of a project', () => {
     expect(trail.body.items[0]).toMatchObject({ summary: `update schema ${schema.name}`, outcome: 'applied' });
   });
 
-  it('finds those that were deleted, and brings them back', async () => {
+  it('can list and restore deleted ones', async () => {
     const schema = await anOwnedSchema();
     await world.as(owner, 'delete', schema.path).expect(204);
     const list = async (session: Session) =>
@@ -64,7 +64,7 @@ describe('an administrator of a project', () => {
   });
 });
 
-it('a schema belongs to nobody while its project is deleted, and its ETag tells it', async () => {
+it('shows a schema without an owner, and with a different ETag, while its project is deleted', async () => {
   const project = await world.aProject();
   const wanted = { name: unique('owned'), content: true, projectId: project.id };
   const { body: schema } = await world.asAdmin('post', '/v1/schemas').send(wanted).expect(201);

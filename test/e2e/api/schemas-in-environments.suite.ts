@@ -12,7 +12,9 @@ beforeAll(async () => {
 const post = (path: string, body: object) => world.asAdmin('post', path).send(body);
 const promote = (live: TestProject, body: object = {}) => post(`/v1/projects/${live.id}/promotions`, body).expect(200);
 
-/** An environment with what its project had first, and that project with another schema since. */
+/**
+ * Creates an environment with the first version of a config, then switches the base project's config to another schema.
+ */
 async function aShop(content: unknown): Promise<TestProject> {
   const project = await world.aProject();
   const live = (await post(`/v1/projects/${project.id}/environments`, { name: 'live' }).expect(201)).body;
@@ -26,15 +28,15 @@ async function aShop(content: unknown): Promise<TestProject> {
 const named = (schema: TestSchema | undefined) => ({ id: schema?.id, name: schema?.name, version: 1 });
 
 describe('a promotion', () => {
-  it('says before it is done that the schema changes too', async () => {
+  it('reports a schema switch in its dry run', async () => {
     const { body } = await promote(await aShop({ n: 2 }), { dryRun: true });
     const schemas = { previousSchema: named(loose), schema: named(strict) };
     expect(body.changesets[0].items).toMatchObject([{ key: 'app', operation: 'update', errors: [], ...schemas }]);
   });
 });
 
-describe('a version that comes back with its schema', () => {
-  it('also comes from the same version of the project again, and so can be promoted once more', async () => {
+describe('a rollback with withSchema', () => {
+  it('also restores the base version, so the config can be promoted again', async () => {
     const live = await aShop({ n: 2 });
     await promote(live);
     const path = `/v1/projects/${live.id}/configs/app`;

@@ -16,7 +16,7 @@ const update = (schemaId: string, content: unknown, expectedVersion = 1) =>
   world.asAdmin('put', `/v1/schemas/${schemaId}`).send({ content, expectedVersion });
 const base = () => `https://schemas.example.com/${unique('case')}`;
 
-describe('each draft', () => {
+describe('the draft of a schema', () => {
   const old = { properties: { price: { minimum: 0, exclusiveMinimum: true } } };
   const tuple = { items: [{ type: 'string' }], additionalItems: false };
   it.each([
@@ -37,7 +37,7 @@ describe('each draft', () => {
       ['a'],
       ['a', 1],
     ],
-  ])('%s means what it says', async (draft, $schema, rules, good, bad) => {
+  ])('validates under the rules of %s', async (draft, $schema, rules, good, bad) => {
     const schema = await world.aSchema({ $schema, ...rules });
     expect((await world.asAdmin('get', `/v1/schemas/${schema.id}`).expect(200)).body.draft).toBe(draft);
     await world.aConfig(project, schema, unique(draft), good);
@@ -45,7 +45,7 @@ describe('each draft', () => {
     problemIn(await world.asAdmin('post', `/v1/projects/${project.id}/configs`).send(wrong), 422, 'content-invalid');
   });
 
-  it('is 2020-12 where no $schema says so, with formats', async () => {
+  it('defaults to 2020-12, with format validation', async () => {
     const { id } = await world.aSchema({ format: 'date-time', $dynamicAnchor: 'here' });
     expect((await world.asAdmin('get', `/v1/schemas/${id}`)).body.draft).toBe('2020-12');
     expect(await validate(id, '2026-01-31T12:00:00Z')).toEqual({ valid: true, errors: [] });
@@ -56,7 +56,7 @@ describe('each draft', () => {
   });
 });
 
-it('of alternatives names what is wrong in the one whose type fits', async () => {
+it('reports the error of the alternative whose type matches', async () => {
   const sink = { type: 'object', properties: { level: { enum: ['debug', 'info'] } } };
   const schema = await world.aSchema({ items: { oneOf: [{ type: 'string' }, sink] } });
   const refused = async (content: unknown) => {
@@ -68,8 +68,8 @@ it('of alternatives names what is wrong in the one whose type fits', async () =>
   expect(await refused([7])).toMatch(/^\/0 must be string/);
 });
 
-describe('members named like those of Object', () => {
-  it('are members like any other', async () => {
+describe('fields named like Object.prototype properties', () => {
+  it('are treated like any other field', async () => {
     const names = ['toString', 'constructor', 'hasOwnProperty', 'valueOf', '__proto__'];
     const { id } = await world.aSchema({ type: 'object', required: names, additionalProperties: { type: 'integer' } });
     expect((await validate(id, {})).errors).toHaveLength(names.length);
@@ -91,7 +91,7 @@ describe('members named like those of Object', () => {
 });
 
 describe('a $ref to a stored schema', () => {
-  /** a refers to b relative to its own $id, b to c absolutely; one config of a. */
+  /** Creates the chain a -> b (relative $ref) -> c (absolute $ref), and a config that uses a. */
   async function aChain() {
     const uri = base();
     const c = await world.aSchema({ $id: `${uri}/c`, $defs: { port: { type: 'integer', maximum: 100 } } });
@@ -101,7 +101,7 @@ describe('a $ref to a stored schema', () => {
     return { uri, a, b, c, key };
   }
 
-  it('is followed, absolute and relative, and named in references', async () => {
+  it('is resolved whether absolute or relative, and listed in references', async () => {
     const { a, b, c } = await aChain();
     expect(await validate(a.id, { port: 100 })).toEqual({ valid: true, errors: [] });
     expect(await validate(a.id, { port: 101 })).toMatchObject({
@@ -115,7 +115,7 @@ describe('a $ref to a stored schema', () => {
     ]);
   });
 
-  it('is followed by impact, update and delete, however far it leads', async () => {
+  it('is followed transitively by impact checks, updates and deletions', async () => {
     const { uri, a, b, c, key } = await aChain();
     const stricter = { $id: `${uri}/c`, $defs: { port: { type: 'integer', maximum: 10 } } };
     const impact = await world.asAdmin('post', `/v1/schemas/${c.id}/impact`).send({ content: stricter }).expect(200);
@@ -138,7 +138,7 @@ describe('a $ref to a stored schema', () => {
     for (const { id } of [a, b, c]) await world.asAdmin('delete', `/v1/schemas/${id}`).expect(204);
   });
 
-  it('may be of another draft, and may lead in a circle', async () => {
+  it('may point to another draft and may form a cycle', async () => {
     const uri = base();
     await world.aSchema({
       $schema: 'http://json-schema.org/draft-07/schema#',
@@ -154,8 +154,8 @@ describe('a $ref to a stored schema', () => {
   });
 });
 
-describe('versions of a schema', () => {
-  it('are kept, and configs say with which one they were checked', async () => {
+describe('schema versions', () => {
+  it('are kept, and each config records the one it was validated against', async () => {
     const schema = await world.aSchema({ type: 'integer' });
     const { key } = await world.aConfig(project, schema, unique('config'), 1);
     const renamed = await world.asAdmin('put', `/v1/schemas/${schema.id}`).set('If-Match', `"${schema.modIndex}"`);
@@ -174,21 +174,21 @@ describe('versions of a schema', () => {
   });
 });
 
-describe('a keyword that nobody knows', () => {
+describe('an unknown keyword', () => {
   const misspelt = { requred: ['port'] };
   const warnings = [{ pointer: '/content/requred', message: expect.stringContaining('Did you mean required?') }];
 
-  it('is told when the schema is created', async () => {
+  it('produces a warning on create', async () => {
     const created = world.asAdmin('post', '/v1/schemas').send({ name: unique('misspelt'), content: misspelt });
     expect((await created.expect(201)).body.warnings).toMatchObject(warnings);
   });
 
-  it('is told when the schema is changed', async () => {
+  it('produces a warning on update', async () => {
     const { id } = await world.aSchema(true);
     expect((await update(id, misspelt).expect(200)).body.warnings).toMatchObject(warnings);
   });
 
-  it('is told when a change is only checked', async () => {
+  it('produces a warning in an impact check', async () => {
     const { id } = await world.aSchema(true);
     const impact = world.asAdmin('post', `/v1/schemas/${id}/impact`).send({ content: misspelt });
     expect((await impact.expect(200)).body.warnings).toMatchObject(warnings);
@@ -196,7 +196,7 @@ describe('a keyword that nobody knows', () => {
 });
 
 describe('a hostile schema', () => {
-  /** Small as it is, it asks two to the power of `levels` questions. */
+  /** Builds a small schema that takes 2^`levels` checks to evaluate. */
   function choices(levels: number): object {
     const either = (name: string) => ({ anyOf: [{ $ref: `#/$defs/${name}` }, { $ref: `#/$defs/${name}` }] });
     const $defs = Object.fromEntries(Array.from({ length: levels }, (_, n) => [`d${n + 1}`, either(`d${n}`)]));
@@ -206,12 +206,12 @@ describe('a hostile schema', () => {
   it.each([
     ['a pattern', { pattern: '^(a+)+$' }, `${'a'.repeat(60)}!`],
     [
-      'a pattern of names',
+      'a property name pattern',
       { patternProperties: { '^(a|a)*$': true }, additionalProperties: false },
       { [`${'a'.repeat(60)}!`]: 1 },
     ],
-    ['choices of choices', choices(30), 'no integer'],
-  ])('is cut off or answered while others are served: %s', async (_what, hostile, content) => {
+    ['nested alternatives', choices(30), 'no integer'],
+  ])('is aborted or evaluated without blocking other requests: %s', async (_what, hostile, content) => {
     const { id } = await world.aSchema(hostile);
     let running = 2;
     const attacks = Array.from({ length: running }, async () => {
@@ -226,7 +226,7 @@ describe('a hostile schema', () => {
     }
     expect(served).toBeGreaterThan(0);
     for (const answer of await Promise.all(attacks)) {
-      // A machine that is busy with others may not get as far as a verdict, and says so.
+      // On a busy machine the request may be rejected as overloaded or time out instead.
       const isBusy = answer.body.code === 'overloaded' || answer.body.code === 'timeout';
       if (answer.status === 200) expect(answer.body).toMatchObject({ valid: false });
       else problemIn(answer, isBusy ? 503 : 422, isBusy ? answer.body.code : 'validation-cut-off');
@@ -234,17 +234,17 @@ describe('a hostile schema', () => {
     await world.aConfig(project, await world.aSchema({ type: 'string', pattern: '^a+$' }), unique('config'), 'aaa');
   });
 
-  it('that never ends is refused as a schema', async () => {
+  it('is rejected on creation if it recurses infinitely', async () => {
     const content = { $id: `${base()}/loop`, allOf: [{ $ref: '#' }] };
     const created = await world.asAdmin('post', '/v1/schemas').send({ name: unique('s'), content });
     const { errors } = problemIn(created, 422, 'schema-invalid');
     expect(errors).toMatchObject([
-      { pointer: '/content', keyword: '$ref', message: expect.stringContaining('without end') },
+      { pointer: '/content', keyword: '$ref', message: expect.stringContaining('infinitely') },
     ]);
   });
 });
 
-it('a validation is not begun for a content that no config may have', async () => {
+it('rejects oversized content before validating it', async () => {
   const schema = await world.aSchema(true);
   const { key } = await world.aConfig(project, schema, unique('config'), 1);
   const content = Object.fromEntries(Array.from({ length: 100_000 }, (_, n) => [`m${n}`, n]));

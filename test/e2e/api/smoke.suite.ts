@@ -7,13 +7,13 @@ describe('the whole application', () => {
     world = await sharedWorld();
   });
 
-  it('tells a wrong method from an unknown path', async () => {
+  it('distinguishes a wrong method from an unknown path', async () => {
     const wrongMethod = await world.http('delete', '/v1/users').expect(405);
     expect(wrongMethod.headers['allow']).toBe('GET, HEAD, POST');
     await world.http('get', '/v1/nowhere').expect(404);
   });
 
-  it('goes from a project to a value that a service reads', async () => {
+  it('serves a newly created config to a service', async () => {
     const project = await world.aProject();
     const schema = await world.aSchema();
     const { key } = await world.aConfig(project, schema);

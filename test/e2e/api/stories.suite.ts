@@ -11,7 +11,7 @@ beforeAll(async () => {
 
 const refresh = (refreshToken: string) => world.http('post', '/v1/auth/refresh').send({ refreshToken });
 
-it('registration and login: an account from its first day to its last', async () => {
+it("supports an account's lifecycle from registration to deletion", async () => {
   const email = `${unique('Ada')}@Example.com`;
   const account = { email, password: 'the first password', name: 'Ada' };
   problemIn(await world.http('post', '/v1/auth/register').send(account), 401, 'unauthenticated');
@@ -50,7 +50,7 @@ it('registration and login: an account from its first day to its last', async ()
   problemIn(await world.asAdmin('get', `/v1/users/${id}`), 404, 'user-not-found');
 });
 
-it('project life: members, their rights, and what is left when it is gone', async () => {
+it("supports a project's lifecycle, from granting roles to deletion", async () => {
   const [lead, worker] = [await world.aUser(), await world.aUser()];
   const { id, apiKey } = await world.aProject();
   const [path, roles] = [`/v1/projects/${id}`, `/v1/projects/${id}/roles`];
@@ -90,7 +90,7 @@ it('project life: members, their rights, and what is left when it is gone', asyn
   expect(kept[0].subject).toMatchObject({ type: 'project', id });
 });
 
-it('config life: written, checked, changed, deleted and written again, every version readable', async () => {
+it("supports a config's lifecycle and keeps every version readable", async () => {
   const [project, schema] = [await world.aProject(), await world.aSchema()];
   const [editor, viewer] = [await world.aMember(project, 'editor'), await world.aMember(project, 'viewer')];
   const [configs, app] = [`/v1/projects/${project.id}/configs`, `/v1/projects/${project.id}/configs/app`];
@@ -134,7 +134,7 @@ it('config life: written, checked, changed, deleted and written again, every ver
   ]);
 });
 
-it('rollback: an old content becomes a new version, if it is still valid', async () => {
+it('rolls back to old content as a new version, if it is still valid', async () => {
   const [project, schema] = [await world.aProject(), await world.aSchema()];
   const lead = await world.aMember(project, 'admin');
   const { key } = await world.aConfig(project, schema, unique('config'), { port: 1 });
@@ -164,7 +164,7 @@ it('rollback: an old content becomes a new version, if it is still valid', async
   expect((await back(4, 6).expect(200)).body.version).toBe(7);
 });
 
-it('rollback: a schema comes back with its content, unless it was deleted', async () => {
+it('rolls back the schema too with withSchema, unless it was deleted', async () => {
   const [project, loose, strict] = [await world.aProject(), await world.aSchema({}), await world.aSchema()];
   const [lead, editor] = [await world.aMember(project, 'admin'), await world.aMember(project, 'editor')];
   const { key } = await world.aConfig(project, loose, unique('config'), 'free');
@@ -179,10 +179,10 @@ it('rollback: a schema comes back with its content, unless it was deleted', asyn
   expect((await back(2, 3).expect(200)).body).toMatchObject({ content: { port: 1 }, schemaId: strict.id });
   await world.asAdmin('delete', `/v1/schemas/${loose.id}`).expect(204);
   const { detail } = problemIn(await back(1, 4), 404, 'schema-not-found');
-  expect(detail).toBe('The schema that version 1 had was deleted.');
+  expect(detail).toBe('The schema used by version 1 has been deleted.');
 });
 
-it('the read API: one value, all values, cheap repetition, a key that is replaced', async () => {
+it('serves single configs, snapshots and conditional reads, and honors API key regeneration', async () => {
   const [project, schema] = [await world.aProject(), await world.aSchema({})];
   const content = { b: [1.5, null, 'ü\u2028'], a: { toString: 1 }, '2': 'x' };
   await world.aConfig(project, schema, 'app', content);
@@ -226,14 +226,14 @@ it('the read API: one value, all values, cheap repetition, a key that is replace
   await read(project.apiKey).expect(200);
   await read(second).expect(200);
   const { apiKey: third } = (await replace(1)).body;
-  await eventually('the old key ends', async () => (await read(second)).status === 401);
+  await eventually('the old key expires', async () => (await read(second)).status === 401);
   const { apiKey: last, previousKeyExpiresAt: none } = (await replace(0)).body;
   expect(none).toBeNull();
   problemIn(await read(third), 401, 'invalid-api-key');
   await read(last).expect(200);
 });
 
-it('the first administrator is there from the start', async () => {
+it('creates the first administrator at startup', async () => {
   const admin = await world.logIn(adminEmail, adminPassword);
   expect((await world.as(admin, 'get', '/v1/auth/me').expect(200)).body).toMatchObject({ isAdmin: true });
 });

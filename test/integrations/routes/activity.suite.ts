@@ -39,8 +39,8 @@ const list = async (query: string, session: Asks = world.admin): Promise<readonl
   (await ok(world.as(session, 'get', `/v1/activity?${query}`))).items;
 const ofProject = (rest = '', session?: Asks) => list(`projectId=${project.id}${rest}`, session);
 
-describe('the activity', () => {
-  it('lists changes and changesets, newest first, with values, reasons and environments', async () => {
+describe('the activity feed', () => {
+  it('lists changes and changesets newest first, with values, notes and environments', async () => {
     const live = await ok(post(`/v1/projects/${project.id}/environments`, { name: 'live' }), 201);
     await create(project, 'app', { timeoutMs: 30_000, host: 'a' });
     const ada = await world.aMember(project, 'editor');
@@ -69,10 +69,10 @@ describe('the activity', () => {
     expect(pages.flat()).toEqual([promotion, change, creation]);
   });
 
-  it('shows five values at most, none that is long, and what came at or after a time', async () => {
+  it('shows at most five values, omits long ones, and filters by time', async () => {
     await create(project, 'app', Object.fromEntries(Array.from({ length: 9 }, (_, n) => [`m${n}`, 1])));
     const then = new Date().toISOString();
-    await eventually('the clock has moved on', () => new Date().toISOString() > then);
+    await eventually('the clock has advanced', () => new Date().toISOString() > then);
     const content = Object.fromEntries(Array.from({ length: 9 }, (_, n) => [`m${n}`, n === 0 ? 'x'.repeat(2_000) : 2]));
     const { updatedAt } = await update(project, 'app', { content, expectedVersion: 1 });
     const [only, ...others] = await ofProject(`&since=${updatedAt}`);
@@ -85,7 +85,7 @@ describe('the activity', () => {
     expect(await ofProject()).toHaveLength(2);
   });
 
-  it('shows only what one may see, and undo only to those who may do it', async () => {
+  it('shows only visible projects, and offers undo only to users with the required roles', async () => {
     const other = await world.aProject();
     const member = await world.aMember(project, 'viewer');
     const creation = (projectId: string) => ({
@@ -117,7 +117,7 @@ describe('undoing a change', () => {
     return items;
   };
 
-  it('brings back exactly what was there, or only what nobody has changed since', async () => {
+  it('restores the previous values, except those that were modified later', async () => {
     await create(project, 'app', { a: 1, b: 1 });
     await update(project, 'app', { content: { a: 2, b: 2 }, expectedVersion: 1 });
     await update(project, 'app', { content: { a: 2, b: 3 }, expectedVersion: 2 });
@@ -128,7 +128,7 @@ describe('undoing a change', () => {
     expect(await undo(older)).toEqual([]);
   });
 
-  it('deletes what was created, and creates what was deleted, alone and in changesets', async () => {
+  it('deletes created configs and recreates deleted ones, for single changes and changesets', async () => {
     await create(project, 'a', 1);
     await world.asAdmin('delete', `/v1/projects/${project.id}/configs/a`).expect(204);
     expect(await undo((await ofProject())[0] as Entry)).toMatchObject([{ operation: 'create', content: 1 }]);
@@ -146,7 +146,7 @@ describe('undoing a change', () => {
     expect(await contentOf(project, 'a')).toBe(1);
   });
 
-  it('is marked, however it was done, and cannot be done again', async () => {
+  it('marks the change as undone, by whatever means, and does not offer it again', async () => {
     const marks = async () => (await ofProject()).map(({ isUndone, undo: way }) => (isUndone && way === null) || way);
     const possible = (isExact: boolean) => ({ isExact, needsApproval: false });
     const other = await world.aSchema({});
@@ -163,7 +163,7 @@ describe('undoing a change', () => {
     expect((await marks()).slice(0, 3)).toEqual([possible(true), true, possible(false)]);
   });
 
-  it('is marked for a changeset when all of its configs are as they were', async () => {
+  it('marks a changeset as undone once all of its configs are restored', async () => {
     const change = (key: string) => ({
       projectId: project.id,
       key,
@@ -180,7 +180,7 @@ describe('undoing a change', () => {
     expect(await both()).toMatchObject({ title: 'Both', isUndone: true, undo: null });
   });
 
-  it('says that a protected project asks for an approval, but not right after the change', async () => {
+  it('requires approval for a change that was made before the project was protected', async () => {
     await create(project, 'app', 1);
     await update(project, 'app', { content: 2, expectedVersion: 1 });
     const protection = { approvals: 1, undoHours: 24, emergency: 'nobody' };
@@ -189,7 +189,7 @@ describe('undoing a change', () => {
     expect(change?.undo).toEqual({ isExact: true, needsApproval: true });
   });
 
-  it('needs no approval for as long as the protection says today', async () => {
+  it('requires no approval within the current undo window', async () => {
     const protect = (undoHours: number) =>
       ok(
         world
@@ -205,7 +205,7 @@ describe('undoing a change', () => {
     expect(await needsApproval()).toBe(true);
   });
 
-  it('is not there for what was no change, or one that is hidden', async () => {
+  it('returns 404 for an index that is not a config change or not visible', async () => {
     const stranger = await world.aUser();
     await create(project, 'app', 1);
     const [{ index }] = (await ofProject()) as [Entry];

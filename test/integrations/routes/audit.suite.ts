@@ -11,7 +11,7 @@ interface Trail {
   readonly subject: { readonly places: readonly Place[] };
 }
 
-describe('the audit trail of a project', () => {
+describe('the audit log of a project', () => {
   let world: World;
   let anything: TestSchema;
   let project: TestProject;
@@ -34,7 +34,7 @@ describe('the audit trail of a project', () => {
   const environmentsIn = (trail: readonly Trail[]): readonly string[] =>
     [...new Set(trail.flatMap(({ subject }) => subject.places.map(({ environment }) => environment ?? 'base')))].sort();
 
-  it('has its environments when one asks for them, and says where each promotion went', async () => {
+  it('includes environments on request and names the target of each promotion', async () => {
     await world.aConfig(project, anything, 'app', 1);
     await world.asAdmin('post', `/v1/projects/${live.id}/promotions`).send({}).expect(200);
     await world.aConfig(staging, anything, 'only', 1);
@@ -46,14 +46,14 @@ describe('the audit trail of a project', () => {
     expect(environmentsIn(await trailOf('&include=environments&configKey=only'))).toEqual(['staging']);
   });
 
-  it('leaves out environments whose trail the reader may not see', async () => {
-    // Later than the environments, which have members of their own.
+  it('omits environments whose audit log the caller cannot read', async () => {
+    // Granted after the environments were created, so it does not apply to them.
     const member = await world.aMember(project, 'admin');
     await world.aConfig(live, anything, 'only', 1);
     expect(environmentsIn(await trailOf('&include=environments', member))).toEqual(['base']);
   });
 
-  it('takes a filter that is the id of no project, as released programs may send it', async () => {
+  it('accepts an unknown project ID as a filter, which released clients may send', async () => {
     for (const trail of ['audit', 'changesets']) {
       const { body } = await world.asAdmin('get', `/v1/${trail}?projectId=shop`).expect(200);
       expect(body.items).toEqual([]);

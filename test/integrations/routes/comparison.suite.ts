@@ -20,7 +20,7 @@ const compare = (left: string, right: string, rest = '', session: Pick<Session, 
   world.as(session, 'get', `/v1/compare?left=${left}&right=${right}${rest}`);
 
 describe('a comparison', () => {
-  it('shows values side by side, in pages, and on request only what differs', async () => {
+  it('returns paginated diffs, optionally only for configs that differ', async () => {
     const other = await world.aProject();
     for (const key of ['a', 'c', 'e']) await create(project, key, { n: 1, list: [1, 2] });
     for (const key of ['b', 'c']) await create(other, key, { n: 1, list: [1, 2] });
@@ -54,12 +54,12 @@ describe('a comparison', () => {
     expect((await compare(project.id, project.id, '&differing=true').expect(200)).body.items).toEqual([]);
   });
 
-  it('takes moments: what has changed since, and the order of members is no change', async () => {
+  it('compares points in time and ignores field order', async () => {
     await create(project, 'app', { a: 1, b: 1 });
     await create(project, 'back', 1);
     await create(project, 'moved', 1);
     const then = new Date().toISOString();
-    await eventually('the clock has moved on', () => new Date().toISOString() > then);
+    await eventually('the clock has advanced', () => new Date().toISOString() > then);
     await update(project, 'app', 1, { b: 1, a: 1 });
     await update(project, 'back', 1, 2);
     await update(project, 'back', 2, 1);
@@ -76,7 +76,7 @@ describe('a comparison', () => {
     expect(back).toMatchObject([{ key: 'moved' }, { key: 'new', right: null }]);
   });
 
-  it('tells what an environment has of its own, and that it is older', async () => {
+  it("reports an environment's overrides and whether it is behind base", async () => {
     const path = `/v1/projects/${project.id}/environments`;
     const made: TestProject[] = [];
     for (const name of ['staging', 'live'])
@@ -105,7 +105,7 @@ describe('a comparison', () => {
     expect(seen.left).not.toHaveProperty('ownValues');
   });
 
-  it('is for those who see both sides, and names the side that is wrong', async () => {
+  it('requires access to both sides and names the invalid parameter', async () => {
     const member = await world.aMember(project, 'viewer');
     const other = await world.aProject();
     await compare(project.id, project.id, '', member).expect(200);

@@ -17,7 +17,7 @@ const remove = (key: string, expectedVersion: number) =>
   world.asAdmin('delete', `${configs()}/${key}?expectedVersion=${expectedVersion}`).expect(204);
 
 describe('the deleted configs of a project', () => {
-  it('are listed as they were last, the newest deletion first, until they are there again', async () => {
+  it('are listed in their last state, most recently deleted first, until they are recreated', async () => {
     for (const key of ['a', 'b', 'c', 'stays']) await world.aConfig(shop, anything, key, { n: 1 });
     await world
       .asAdmin('put', `${configs()}/b`)
@@ -46,7 +46,7 @@ describe('the deleted configs of a project', () => {
     expect((await list().expect(200)).body.items).toMatchObject([{ key: 'b', version: 4 }, { key: 'c' }]);
   });
 
-  it('are not searched, and have no content in the list', async () => {
+  it('cannot be searched or listed with content', async () => {
     const { errors } = problemIn(await list('&q=x&include=content'), 400, 'validation-failed');
     expect(errors?.map(({ parameter }) => parameter)).toEqual(['q', 'include']);
     problemIn(await list('&cursor=WzFd'), 400, 'validation-failed');

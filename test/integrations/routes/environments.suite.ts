@@ -13,7 +13,7 @@ beforeAll(async () => {
   anything = await world.aSchema({});
 });
 
-/** A project with two environments, and what is done there. */
+/** A project with two environments, and shortcuts for changing them. */
 class Shop {
   private constructor(
     readonly project: TestProject,
@@ -66,7 +66,7 @@ const changesIn = ({ status, body }: Response): readonly string[] => {
 };
 
 describe('an environment', () => {
-  it('is a project that names its parent, and is listed for those who ask', async () => {
+  it('is a project with a parentId, and is listed only on request', async () => {
     const { project, live } = await Shop.open();
     expect(live).toMatchObject({ name: 'live', environment: 'live', parentId: project.id, apiKey: expect.any(String) });
     const member = await world.aMember(project, 'admin');
@@ -88,7 +88,7 @@ describe('an environment', () => {
     expect(summaries).toEqual(expect.arrayContaining(['create environment own', 'delete environment other']));
   });
 
-  it('serves its own readers', async () => {
+  it('serves its own values to its API key', async () => {
     const shop = await Shop.open();
     await shop.create(shop.project, 'app', { port: 1 });
     await shop.promote(shop.live);
@@ -103,7 +103,7 @@ describe('an environment', () => {
 });
 
 describe('a promotion', () => {
-  it('brings what is new, keeps overrides, says which, and changes nothing the second time', async () => {
+  it('copies new values, keeps and reports overrides, and is a no-op when repeated', async () => {
     const shop = await Shop.open();
     await shop.create(shop.project, 'app', { db: { host: 'test', pool: 5 }, list: [1], log: 'info' });
     await shop.create(shop.project, 'other', 1);
@@ -130,7 +130,7 @@ describe('a promotion', () => {
     ]);
   });
 
-  it('follows deletions where nothing was changed, and brings back only what is named', async () => {
+  it('applies deletions to configs without overrides, and recreates a deleted config only if it is named', async () => {
     const shop = await Shop.open();
     for (const key of ['a', 'b', 'c']) await shop.create(shop.project, key, { on: 1 });
     await shop.create(shop.live, 'own', 1);
@@ -148,10 +148,10 @@ describe('a promotion', () => {
     expect(changesIn(await shop.promote(shop.live))).toEqual(['create a']);
     expect(changesIn(await shop.promote(shop.live, { keys: ['c'] }))).toEqual(['create c']);
     const unknown = problemIn(await shop.promote(shop.live, { keys: ['a', 'nothing'] }), 404, 'config-not-found');
-    expect(unknown.errors).toEqual([{ pointer: '/keys/1', message: 'there is nothing of nothing to promote' }]);
+    expect(unknown.errors).toEqual([{ pointer: '/keys/1', message: 'there is no config nothing to promote' }]);
   });
 
-  it('brings what another environment has tried, without its overrides', async () => {
+  it('copies the base versions of a sibling environment without its overrides', async () => {
     const shop = await Shop.open();
     await shop.create(shop.project, 'app', { n: 1 });
     await shop.promote(shop.staging);
@@ -168,7 +168,7 @@ describe('a promotion', () => {
     }
   });
 
-  it('is undone with what the configs came from, and so can be made again', async () => {
+  it('restores the base versions when reverted, so it can be repeated', async () => {
     const shop = await Shop.open();
     await shop.create(shop.project, 'app', { n: 1 });
     await shop.promote(shop.live);
@@ -187,7 +187,7 @@ describe('a promotion', () => {
     expect(revisions.map(({ baseVersion }: { baseVersion: number }) => baseVersion)).toEqual([1, 2, 1, 2, 1]);
   });
 
-  it('refuses all of it for one config that breaks its schema, and names that', async () => {
+  it('fails entirely if one config violates its schema, and names that config', async () => {
     const shop = await Shop.open();
     const ports = await world.aSchema({ type: 'object', maxProperties: 2 });
     await shop.create(shop.project, 'good', 1);
@@ -210,7 +210,7 @@ describe('a promotion', () => {
     ]);
   });
 
-  it('keeps numbers as they are written', async () => {
+  it('preserves the notation of numbers', async () => {
     const shop = await Shop.open();
     const create = (text: string) => `{"key":"n","schemaId":"${anything.id}","content":${text}}`;
     const text = '{"id":9007199254740993,"rate":1.0}';
@@ -226,7 +226,7 @@ describe('a promotion', () => {
     );
   });
 
-  it('is one request, however often it is sent', async () => {
+  it('is applied only once when retried with the same Idempotency-Key', async () => {
     const shop = await Shop.open();
     await shop.create(shop.project, 'app', { n: 1 });
     const send = () =>
@@ -241,7 +241,7 @@ describe('a promotion', () => {
     expect((await shop.get(shop.live, 'app')).body.version).toBe(1);
   });
 
-  it('takes more than one changeset does', async () => {
+  it('is split into several changesets if it is large', async () => {
     const shop = await Shop.open();
     const items = Array.from({ length: 200 }, (_, n) => ({
       ...{ projectId: shop.project.id, key: `k${n}`, operation: 'create', schemaId: anything.id, content: n },
@@ -257,8 +257,8 @@ describe('a promotion', () => {
   });
 });
 
-describe('who may promote', () => {
-  it('is whoever may change the environment and see what is read', async () => {
+describe('promotion access', () => {
+  it('requires write access to the environment and read access to the source', async () => {
     const shop = await Shop.open();
     await shop.create(shop.project, 'app', { n: 1 });
     await shop.promote(shop.live);
@@ -269,7 +269,7 @@ describe('who may promote', () => {
     problemIn(await shop.promote(shop.live, {}, editor), 404, 'project-not-found');
     await grant(shop.live, 'editor');
     const blind = problemIn(await shop.promote(shop.live, {}, editor), 404, 'project-not-found');
-    expect(blind.detail).toContain('the project that the environment belongs to');
+    expect(blind.detail).toContain("the environment's base project");
     problemIn(await shop.overrides(shop.live, 'app', editor), 404, 'project-not-found');
     await grant(shop.project, 'viewer');
     expect(changesIn(await shop.promote(shop.live, {}, editor))).toEqual(['update app']);
@@ -279,7 +279,7 @@ describe('who may promote', () => {
     problemIn(await shop.promote(shop.live, { from: 'staging' }, editor), 404, 'project-not-found');
   });
 
-  it('is nobody for a project that is no environment', async () => {
+  it('is rejected for a project that is not an environment', async () => {
     const shop = await Shop.open();
     await shop.create(shop.project, 'app', 1);
     problemIn(await shop.promote(shop.project), 409, 'not-an-environment');

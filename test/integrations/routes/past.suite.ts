@@ -16,16 +16,16 @@ beforeEach(async () => void (project = await world.aProject()));
 const path = (rest = '') => `/v1/projects/${project.id}/configs${rest}`;
 const get = (rest: string) => world.asAdmin('get', path(rest));
 
-/** The moment of the last change. What follows has a later one. */
+/** Returns the current time and waits for the clock to advance, so that later changes have a later timestamp. */
 async function momentNow(): Promise<string> {
   const at = new Date().toISOString();
-  await eventually('the clock has moved on', () => new Date().toISOString() > at);
+  await eventually('the clock has advanced', () => new Date().toISOString() > at);
   return at;
 }
 
 type Contents = Readonly<Record<string, unknown>>;
 
-/** All pages of the list, with contents. */
+/** Reads all pages of the list, with contents. */
 async function contentsAt(at: string, limit = 2): Promise<Contents> {
   const found: Record<string, unknown> = {};
   for (let cursor = ''; ;) {
@@ -45,8 +45,8 @@ const update = (key: string, expectedVersion: number, content: unknown) =>
     .expect(200);
 const remove = (key: string) => world.asAdmin('delete', path(`/${key}`)).expect(204);
 
-describe('a project at a moment in the past', () => {
-  it('has what it had then: contents, versions, and who changed them', async () => {
+describe('a project at a point in time', () => {
+  it('has the contents, versions and authors that it had at that time', async () => {
     await create('changed', { n: 1 });
     await create('deleted', { n: 1 });
     await create('still', { n: 1 });
@@ -71,7 +71,7 @@ describe('a project at a moment in the past', () => {
     expect(changed.createdAt < changed.updatedAt).toBe(true);
   });
 
-  it('is the same as it was at each moment of any history', async () => {
+  it('matches the recorded state at every point of a random history', async () => {
     const keys = ['a', 'b', 'c'] as const;
     const steps = fc.array(fc.record({ key: fc.constantFrom(...keys), isDeletion: fc.boolean() }), {
       minLength: 25,
@@ -94,7 +94,7 @@ describe('a project at a moment in the past', () => {
     for (const [at, contents] of moments) expect([at, await contentsAt(at, 50)]).toEqual([at, contents]);
   });
 
-  it('is found among many versions of a config', async () => {
+  it('finds the right version in a long history', async () => {
     await create('app', 1);
     const moments: string[] = [];
     const most = 70;
@@ -107,7 +107,7 @@ describe('a project at a moment in the past', () => {
         expect((await get(`/app?at=${at}`).expect(200)).body).toMatchObject({ version, content: version });
   });
 
-  it('had nothing before it was made, and tells that of a config', async () => {
+  it('is empty before the project was created, and returns 404 for its configs', async () => {
     const before = await momentNow();
     project = await world.aProject();
     await create('app', 1);
@@ -116,17 +116,19 @@ describe('a project at a moment in the past', () => {
     expect(problemIn(await get(`/none?at=${before}`), 404, 'config-not-found').detail).toContain('none');
   });
 
-  it('refuses the future, what is no time, and a search', async () => {
+  it('rejects a future time, an invalid time and a search', async () => {
     const wrong = async (query: string) => problemIn(await get(query), 400, 'validation-failed').errors;
     const later = new Date(Date.now() + 3_600_000).toISOString();
-    const future = [{ parameter: 'at', message: expect.stringMatching(/^must not be in the future: it is 2/) }];
+    const future = [
+      { parameter: 'at', message: expect.stringMatching(/^must not be in the future \(the current time is 2/) },
+    ];
     expect(await wrong(`?at=${later}`)).toEqual(future);
     expect(await wrong(`/app?at=${later}`)).toEqual(future);
     expect(await wrong('?at=yesterday')).toMatchObject([{ parameter: 'at' }]);
     expect(await wrong(`?at=${new Date().toISOString()}&q=x`)).toMatchObject([{ parameter: 'q' }]);
   });
 
-  it('is not there any more once it was deleted', async () => {
+  it('is not available after the project is deleted', async () => {
     await create('app', 1);
     const at = await momentNow();
     await world.asAdmin('delete', `/v1/projects/${project.id}`).expect(204);

@@ -24,14 +24,14 @@ const update = (key: string, content: object): Item => ({ key, operation: 'updat
 const promote = (body: object) => post(`/v1/projects/${live.id}/promotions`, body);
 const itemsOf = async (body: object): Promise<readonly Item[]> =>
   (await promote(body).expect(200)).body.changesets.flatMap(({ items }: { items: readonly Item[] }) => items);
-/** What the items of a dry run say of themselves, to be sent back. */
+/** Runs a dry run and returns its items in the format of `expected`. */
 const seen = async (body: object = {}): Promise<readonly object[]> =>
   (await itemsOf({ ...body, dryRun: true })).map(({ key, baseVersion, previousVersion }) => ({
     ...{ key, baseVersion, previousVersion },
   }));
 
-describe('a promotion that names the items of a dry run', () => {
-  it('brings these alone, or says which of them would be another by now', async () => {
+describe('a promotion with expected items from a dry run', () => {
+  it('promotes only those items, or reports which of them have changed', async () => {
     await change(project, ['a', 'b', 'c'].map(creation));
     await promote({ keys: ['b', 'c'] }).expect(200);
     await change(project, [update('b', { n: 2 }), { key: 'c', operation: 'delete' }]);
@@ -46,7 +46,7 @@ describe('a promotion that names the items of a dry run', () => {
     const { errors } = problemIn(await promote({ expected }), 409, 'version-conflict');
     const now = { currentVersion: 2 };
     expect(errors).toEqual([
-      { pointer: '/expected/0', message: 'Expected to bring version 1 of a, but the current version is 2.', ...now },
+      { pointer: '/expected/0', message: 'Expected to promote version 1 of a, but the current version is 2.', ...now },
       { pointer: '/expected/1', message: 'Expected to replace version 1 of b, but the current version is 2.', ...now },
     ]);
     expect(await itemsOf({ keys: ['a'], dryRun: true })).toMatchObject([
@@ -59,11 +59,11 @@ describe('a promotion that names the items of a dry run', () => {
     );
     expect(operations).toEqual(['create a', 'update b', 'delete c']);
     expect(await seen()).toMatchObject([{ key: 'unseen' }]);
-    // As after a promotion that was stopped midway.
+    // Items that are already promoted are skipped, as when resuming an interrupted promotion.
     expect(await itemsOf({ expected: again })).toEqual([]);
   });
 
-  it('brings them also after a secret of the environment got another value', async () => {
+  it('still succeeds after a secret of the environment is rotated', async () => {
     const secretOf = ({ id }: TestProject, value: string) =>
       world.asAdmin('put', `/v1/projects/${id}/secrets/db`).send({ value }).expect(200);
     for (const place of [project, live]) await secretOf(place, 'first');
@@ -75,7 +75,7 @@ describe('a promotion that names the items of a dry run', () => {
     expect(await itemsOf({ expected })).toMatchObject([{ key: 'login', operation: 'update', version: 3 }]);
   });
 
-  it('says what is wrong with them', async () => {
+  it('reports invalid expected items', async () => {
     const good = { key: 'a', baseVersion: 1, previousVersion: null };
     const expected = [good, good, { ...good, key: 'b', operation: 'create' }, { key: 'c', baseVersion: 0 }, 'd'];
     const { errors } = problemIn(await promote({ expected }), 400, 'validation-failed');
@@ -86,7 +86,7 @@ describe('a promotion that names the items of a dry run', () => {
     const nothing = problemIn(await promote({ expected: [] }), 400, 'validation-failed');
     expect(nothing.errors).toMatchObject([{ pointer: '/expected' }]);
     const missing = problemIn(await promote({ expected: [good] }), 409, 'version-conflict');
-    const message = 'Expected to bring version 1 of a, but there is none.';
+    const message = 'Expected to promote version 1 of a, but that config does not exist.';
     expect(missing.errors).toEqual([{ pointer: '/expected/0', message }]);
   });
 });

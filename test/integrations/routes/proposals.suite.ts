@@ -33,15 +33,15 @@ const contentsOf = async ({ id }: TestProject): Promise<Readonly<Record<string, 
 };
 async function momentNow(): Promise<string> {
   const at = new Date().toISOString();
-  await eventually('the clock has moved on', () => new Date().toISOString() > at);
+  await eventually('the clock has advanced', () => new Date().toISOString() > at);
   return at;
 }
 
-describe('a restoration', () => {
+describe('a point-in-time restore', () => {
   const restore = ({ id }: TestProject, body: object, session?: Asks) =>
     post(`/v1/projects/${id}/restorations`, body, session);
 
-  it('answers what brings a project back, and writes nothing', async () => {
+  it('returns the changes that restore a project without applying them', async () => {
     for (const key of ['changed', 'deleted', 'still']) await create(project, key, { n: 1 });
     const then = await contentsOf(project);
     const at = await momentNow();
@@ -67,7 +67,7 @@ describe('a restoration', () => {
     expect(await ok(restore(project, { at }))).toEqual({ items: [], preview: [], hasMore: false });
   });
 
-  it('takes keys, says which never were, and refuses the future', async () => {
+  it('accepts keys, and rejects unknown keys and future times', async () => {
     await create(project, 'a', 1);
     await create(project, 'b', 1);
     const at = await momentNow();
@@ -80,7 +80,7 @@ describe('a restoration', () => {
     expect(future.errors).toMatchObject([{ pointer: '/at' }]);
   });
 
-  it('keeps the version of the parent that a value came from, so that promotions go on', async () => {
+  it('restores the base version, so that promotions keep working', async () => {
     const live = await ok(post(`/v1/projects/${project.id}/environments`, { name: 'live' }), 201);
     const promote = () => ok(post(`/v1/projects/${live.id}/promotions`, {}));
     await create(project, 'app', { n: 1 });
@@ -107,10 +107,10 @@ describe('a restoration', () => {
   });
 });
 
-describe('a replacement', () => {
+describe('find and replace', () => {
   const replace = (body: object, session?: Asks) => post('/v1/replacements', body, session);
 
-  it('answers the changes in all projects of the reader, and why a schema refuses one', async () => {
+  it("returns the changes in all of the caller's projects, with schema errors", async () => {
     const other = await world.aProject();
     const hidden = await world.aProject();
     const ports = await world.aSchema();
@@ -149,7 +149,7 @@ describe('a replacement', () => {
     problemIn(await replace({ find: 'a', replace: 'a' }), 400, 'validation-failed');
   });
 
-  it('stops where a changeset does, and goes on when that is written', async () => {
+  it('returns one changeset at a time and continues after it is applied', async () => {
     const config = (n: number) => ({
       ...{ projectId: project.id, key: `k${n}`, operation: 'create', schemaId: anything.id, content: 'old' },
     });

@@ -13,7 +13,7 @@ interface Configs {
   readonly [key: string]: { readonly schema: string; readonly content: unknown };
 }
 
-/** The text as it came, whatever its type. */
+/** Returns the raw response body, regardless of its content type. */
 const textOf = (answer: Response): string => answer.text ?? String(answer.body);
 
 async function exported({ id }: TestProject, query = ''): Promise<string> {
@@ -31,25 +31,22 @@ const imported = (
 const fileOf = (configs: Configs, schemas: object = {}): string => JSON.stringify({ format: 1, schemas, configs });
 const contentOf = async (project: TestProject, key: string): Promise<unknown> =>
   (await world.asAdmin('get', `/v1/projects/${project.id}/configs/${key}`)).body.content;
-/** A file knows whose configs it has; all else may not differ. */
+/** Masks the project name, which is the only part of an export that may differ between projects. */
 const without = (text: string, { name }: TestProject): string => text.replace(name, 'PROJECT');
 
-describe('a file of a project', () => {
-  it.each<Format>(['json', 'yaml'])(
-    'is the same again after its way through an empty project, as %s',
-    async (format) => {
-      const [full, empty] = [await world.aProject(), await world.aProject()];
-      for (const key of ['b', 'a', 'Z']) await world.aConfigAsWritten(full, key);
-      const text = await exported(full, `?format=${format}`);
-      expect(await exported(full, `?format=${format}`)).toBe(text);
-      const { body } = await imported(empty, text).expect(200);
-      expect(body).toMatchObject({ schemas: [], changesets: [{ items: [{ key: 'Z' }, { key: 'a' }, { key: 'b' }] }] });
-      expect(without(await exported(empty, `?format=${format}`), empty)).toBe(without(text, full));
-      expect((await imported(empty, text).expect(200)).body).toEqual({ schemas: [], changesets: [] });
-    },
-  );
+describe('export and import', () => {
+  it.each<Format>(['json', 'yaml'])('round-trips through an empty project as %s', async (format) => {
+    const [full, empty] = [await world.aProject(), await world.aProject()];
+    for (const key of ['b', 'a', 'Z']) await world.aConfigAsWritten(full, key);
+    const text = await exported(full, `?format=${format}`);
+    expect(await exported(full, `?format=${format}`)).toBe(text);
+    const { body } = await imported(empty, text).expect(200);
+    expect(body).toMatchObject({ schemas: [], changesets: [{ items: [{ key: 'Z' }, { key: 'a' }, { key: 'b' }] }] });
+    expect(without(await exported(empty, `?format=${format}`), empty)).toBe(without(text, full));
+    expect((await imported(empty, text).expect(200)).body).toEqual({ schemas: [], changesets: [] });
+  });
 
-  it('has what belongs to it, sorted, with the schemas that are reached by $ref, and no ids, versions or times', async () => {
+  it('exports sorted configs and all referenced schemas, without IDs, versions or timestamps', async () => {
     const project = await world.aProject();
     const uri = `https://schemas.example.com/${unique('port')}`;
     const [port, web] = [unique('port'), unique('web')];
@@ -73,7 +70,7 @@ describe('a file of a project', () => {
     expect(textOf(answer)).toBe(`${indented}\n`);
   });
 
-  it('brings the schemas that are missing, whatever their order, and then the configs', async () => {
+  it('creates missing schemas in dependency order before the configs', async () => {
     const project = await world.aProject();
     const [port, web] = [unique('b port'), unique('a web')];
     const uri = `https://schemas.example.com/${unique('port')}`;
@@ -90,7 +87,7 @@ describe('a file of a project', () => {
     expect(await contentOf(project, 'app')).toEqual({ port: 1 });
   });
 
-  it('comes in again with schemas that refer to each other in a circle', async () => {
+  it('imports schemas that reference each other in a cycle', async () => {
     const [project, tree, leaf, top] = [await world.aProject(), unique('b tree'), unique('c leaf'), unique('a top')];
     const uriOf = (name: string): string => `https://schemas.example.com/${encodeURIComponent(name)}`;
     const schemas = {
@@ -117,7 +114,7 @@ describe('a file of a project', () => {
     expect((await imported(await world.aProject(), text).expect(200)).body.schemas).toEqual([]);
   });
 
-  it('leaves what it does not have, and what differs is refused, left or replaced', async () => {
+  it('leaves other configs unchanged, and rejects, skips or replaces conflicting ones', async () => {
     const project = await world.aProject();
     const name = unique('any');
     const schema = await world.aSchema({}, name);
@@ -129,7 +126,7 @@ describe('a file of a project', () => {
     });
     const refused = problemIn(await imported(project, file), 409, 'import-differs');
     expect(refused.errors).toEqual([
-      { pointer: '/configs/other', message: 'has another content here, in version 1', currentVersion: 1 },
+      { pointer: '/configs/other', message: 'already exists with different content (version 1)', currentVersion: 1 },
     ]);
     expect(await contentOf(project, 'fresh')).toBeUndefined();
     const { body } = await imported(project, file, '?dryRun=true').expect(200);
@@ -156,7 +153,7 @@ describe('a file of a project', () => {
     expect(await contentOf(project, 'kept')).toEqual({ a: 1, b: [1] });
   });
 
-  it('never changes a schema, in no mode', async () => {
+  it('never changes an existing schema, in any mode', async () => {
     const name = unique('strict');
     await world.aSchema({ type: 'object' }, name);
     for (const query of ['', '?onConflict=replace', '?onConflict=skip', '?dryRun=true']) {
@@ -165,7 +162,7 @@ describe('a file of a project', () => {
     }
   });
 
-  it('needs for each config the role that its own change needs, and for a schema a system administrator', async () => {
+  it('requires the role for each config change, and a project admin for new schemas', async () => {
     const project = await world.aProject();
     const name = unique('any');
     const { key } = await world.aConfig(project, await world.aSchema({}, name), undefined, 1);
@@ -185,7 +182,7 @@ describe('a file of a project', () => {
     expect(body.items).toMatchObject([{ name: lacking, projectId: project.id }]);
   });
 
-  it('is written as consecutive changesets when it is larger than one, once for each Idempotency-Key', async () => {
+  it('splits a large import into changesets and applies it once per Idempotency-Key', async () => {
     const project = await world.aProject();
     const name = unique('any');
     await world.aSchema({}, name);
@@ -203,7 +200,7 @@ describe('a file of a project', () => {
   });
 });
 
-describe('a file as people and their programs save it', () => {
+describe('a file saved by common editors', () => {
   const yaml = (name: string): string => `# Ours
 format: 1
 configs:
@@ -218,12 +215,12 @@ configs:
 
   it.each<[string, (name: string) => Buffer]>([
     ['YAML', (name) => Buffer.from(yaml(name))],
-    ['YAML with a byte-order mark and CRLF', (name) => withMark(yaml(name).replaceAll('\n', '\r\n'))],
+    ['YAML with a byte order mark and CRLF', (name) => withMark(yaml(name).replaceAll('\n', '\r\n'))],
     ['YAML in UTF-16', (name) => utf16(yaml(name))],
-    ['YAML in UTF-16, the other way round', (name) => utf16(yaml(name)).swap16()],
-    ['JSON with a byte-order mark', (name) => withMark(json(name))],
+    ['YAML in big-endian UTF-16', (name) => utf16(yaml(name)).swap16()],
+    ['JSON with a byte order mark', (name) => withMark(json(name))],
     ['JSON in UTF-16', (name) => utf16(json(name))],
-  ])('is read: %s', async (_what, fileFor) => {
+  ])('is imported: %s', async (_what, fileFor) => {
     const name = unique('any');
     await world.aSchema({}, name);
     const project = await world.aProject();
@@ -234,14 +231,14 @@ configs:
     await packed.expect(200);
   });
 
-  it('is refused with the place and the cause', async () => {
+  it('is rejected with the location and cause of the error', async () => {
     const project = await world.aProject();
     const refusal = async (file: string | Buffer, status: number, code: string) =>
       problemIn(await imported(project, file), status, code);
     const latin = Buffer.from('format: 1\nconfigs:\n  a: {schema: grün, content: 1}\n', 'latin1');
     expect((await refusal(latin, 400, 'malformed-file')).detail).toMatch(/0xFC at line 3.*Save the file as UTF-8/);
     expect((await refusal('format: 1\nconfigs:\n  a:\n    content: no\n', 400, 'malformed-file')).detail).toMatch(
-      /^no is false to some readers of YAML .* at line 4/,
+      /^no is false in some YAML parsers .* at line 4/,
     );
     expect((await refusal('{"format": 1,\n // x\n}', 400, 'malformed-json')).detail).toMatch(/Comments.* line 2/);
     const { errors } = await refusal(
@@ -251,9 +248,9 @@ configs:
       'validation-failed',
     );
     expect(errors).toEqual([
-      { pointer: '/format', message: 'must be 1, the only format there is (line 1)' },
+      { pointer: '/format', message: 'must be 1, the only supported format (line 1)' },
       { pointer: '/vresion', message: expect.stringContaining('format, project, schemas and configs (line 1)') },
-      { pointer: '/configs/a b', message: expect.stringContaining('letters a to z and A to Z') },
+      { pointer: '/configs/a b', message: expect.stringContaining('ASCII letters') },
       { pointer: '/configs/a/contents', keyword: 'unknown', message: expect.stringContaining('(line 2)') },
       { pointer: '/configs/a/content', keyword: 'required', message: 'is required (line 2)' },
       { pointer: '/configs/a', message: 'appears twice (line 2)' },

@@ -6,7 +6,7 @@ import { Mistake } from '../../../apps/cli/src/files/file-format';
 import { jsonFile } from '../../../apps/cli/src/files/json-file';
 import { cases } from '../../support/cases';
 
-/** What people write between the values, again and again from the first. */
+/** Whitespace and comments to insert between tokens, used cyclically. */
 const gaps = fc.array(
   fc.constantFrom('', '', ' ', '\n', '\n  ', '\t', ' // c\n', ' /* d */ ', '/* , ] } */', '\n  // e, "x"\n'),
   { minLength: 1, maxLength: 12 },
@@ -36,8 +36,8 @@ const { value: values } = fc.letrec<{ value: JsonValue }>((tie) => ({
   ),
 }));
 
-describe('an edit of a file with comments', () => {
-  it('gives the value that was meant in JSON, wherever the comments stand', () => {
+describe('editing a file with comments', () => {
+  it('produces the intended JSON value, wherever the comments are', () => {
     const property = fc.property(values, values, values, gaps, (shared, own, other, between) => {
       const [before, after] = [own, other].map((one) => ({ a: shared, b: one, c: [shared, one, shared] }));
       for (const [from, to] of [
@@ -52,7 +52,7 @@ describe('an edit of a file with comments', () => {
     fc.assert(property, { numRuns: cases(300) });
   });
 
-  it('gives the value that was meant in .env', () => {
+  it('produces the intended .env values', () => {
     const texts = fc.string({ unit: fc.constantFrom(...'a1 #=\'"$\n\\'), maxLength: 4 });
     const configs = fc.dictionary(fc.constantFrom('A', 'B', 'C'), texts, { minKeys: 1 });
     const ends = fc.constantFrom('', ' ', ' # why');
@@ -61,8 +61,12 @@ describe('an edit of a file with comments', () => {
         try {
           return envFile.edit(envFile.write(before).replace(/\n$/, `${end}\n`), after);
         } catch (error) {
-          // Some texts mean something else to each reader.
-          if (error instanceof Mistake && error.message.includes('understand differently')) return undefined;
+          // Some values are parsed differently by different .env readers and are rejected.
+          if (
+            error instanceof Mistake &&
+            error.message.includes('contains characters that .env parsers handle inconsistently')
+          )
+            return undefined;
           throw error;
         }
       })();

@@ -15,7 +15,7 @@ const { value: values } = fc.letrec<{ value: JsonValue }>((tie) => ({
   ),
 }));
 
-/** As people save files: some editors write no line break at the end. */
+/** Common variations in saved files, such as a missing final line break. */
 const habits = fc.constantFrom<(text: string) => string>(
   (text) => text,
   (text) => text.replace(/\n+$/, ''),
@@ -23,7 +23,7 @@ const habits = fc.constantFrom<(text: string) => string>(
   (text) => `# first\n${text}\n`,
 );
 
-itUnless(installedByGate(withoutPyYaml), 'an edited YAML file says the same to PyYAML', () => {
+itUnless(installedByGate(withoutPyYaml), 'edits YAML so that PyYAML reads the intended value', () => {
   const edited: { readonly text: string; readonly value: JsonValue }[] = [];
   for (const [before, after, shared, saved] of fc.sample(fc.tuple(values, values, values, habits), cases(800))) {
     const text = saved(yamlFile.write({ a: before, b: shared }));

@@ -17,7 +17,7 @@ const values = fc.oneof(
 );
 const variables = fc.dictionary(names, values, { minKeys: 1, maxKeys: 4 });
 
-/** What can be written, with its text. What cannot is refused. */
+/** Samples of variables with their .env text. Values that cannot be written are rejected and skipped. */
 const written = fc.sample(variables, cases(1_500)).flatMap((value) => {
   const own = { ...value };
   try {
@@ -28,26 +28,26 @@ const written = fc.sample(variables, cases(1_500)).flatMap((value) => {
   }
 });
 
-/** The gate installs it beside npm, because the product does not use it. */
+/** CI installs dotenv globally, because the product does not depend on it. */
 const dotenv = join(execFileSync('npm', ['root', '--global'], { encoding: 'utf8' }).trim(), 'dotenv');
-const withoutDotenv = existsSync(dotenv) ? undefined : 'there is no dotenv beside npm (npm install --global dotenv)';
+const withoutDotenv = existsSync(dotenv) ? undefined : 'dotenv is not installed globally (npm install --global dotenv)';
 
 describe('variables in a .env file', () => {
-  it('are the same when they are read again', () => {
+  it('round-trip through write and read', () => {
     expect(written.length).toBeGreaterThan(500);
     for (const { value, text } of written) expect([text, envFile.read(text)]).toEqual([text, value]);
   });
 
-  itUnless(installedByGate(withoutDotenv), 'are the same to dotenv', () => {
+  itUnless(installedByGate(withoutDotenv), 'are read identically by dotenv', () => {
     const { parse } = jest.requireActual<{ parse: (text: string) => unknown }>(dotenv);
     for (const { value, text } of written) expect([text, parse(text)]).toEqual([text, value]);
   });
 
-  it('are the same to Node', () => {
+  it('are read identically by Node', () => {
     for (const { value, text } of written) expect([text, { ...parseEnv(text) }]).toEqual([text, value]);
   });
 
-  itUnless(withoutTools('sh', 'env'), 'are the same to a shell, which runs none of them', () => {
+  itUnless(withoutTools('sh', 'env'), 'are read identically by a shell, without executing anything', () => {
     for (const { value, text } of written.slice(0, cases(150))) {
       const { stdout, stderr } = spawnSync('sh', ['-c', `set -a\n${text}\nenv -0`], {
         env: { PATH: process.env['PATH'] },
@@ -66,7 +66,7 @@ describe('variables in a .env file', () => {
     }
   });
 
-  itUnless(installedByGate(withoutDotenv), 'are read as dotenv reads them, or refused', () => {
+  itUnless(installedByGate(withoutDotenv), 'are either read as dotenv reads them or rejected', () => {
     const { parse } = jest.requireActual<{ parse: (text: string) => unknown }>(dotenv);
     const part = fc.constantFrom(
       ...['a', 'B1', ' ', '\t', '#', ' # why', '"', "'", '`', '=', ','],

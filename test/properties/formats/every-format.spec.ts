@@ -21,7 +21,7 @@ const isSame = (one: JsonValue, other: JsonValue): boolean => {
   const ids = new StructuralIds();
   return ids.of(one) === ids.of(other);
 };
-/** Values that have something in common, as two versions of a config do. */
+/** Values that share some parts, like versions of one config. */
 const versions = fc
   .tuple(jsonValues, jsonValues, jsonValues, jsonValues)
   .map(([shared, ...own]) =>
@@ -32,12 +32,12 @@ describe.each(['json', 'yaml'] as const)('values in %s files', (extension) => {
   const { read, write } = fileFormats[extension];
   const throughFile = (text: string): JsonValue => read(write(parseStored(text)));
 
-  it('are the same when they are read again, to the last digit', () => {
+  it('round-trip exactly, including all digits', () => {
     const property = fc.property(jsonValues, (text) => expect(jsonText(throughFile(text))).toBe(text));
     fc.assert(property, { numRuns: cases(500) });
   });
 
-  it('are compared and merged as they would be without the files', () => {
+  it('diff and merge the same way as the original values', () => {
     const property = fc.property(versions, ([base = '', mine = '', theirs = '']) => {
       const [before, one, other] = [throughFile(base), throughFile(mine), throughFile(theirs)];
       const { patch } = diffJson(before, one, { maxBytes: Infinity });
@@ -62,7 +62,7 @@ function outcome(read: () => unknown): unknown {
   }
 }
 
-describe('a text of JSON', () => {
+describe('a JSON text', () => {
   const parts = fc.constantFrom(
     ...[
       '{',
@@ -107,7 +107,7 @@ describe('a text of JSON', () => {
     ],
   );
   const anyText = fc.array(parts, { minLength: 1, maxLength: 8 }).map((found) => found.join(''));
-  /** A text with one character more, fewer, or another one. */
+  /** A valid text with one fragment inserted or one character replaced. */
   const damaged = fc.tuple(jsonValues, fc.nat(), parts, fc.nat(1)).map(([text, place, part, removed]) => {
     const at = place % (text.length + 1);
     return text.slice(0, at) + part + text.slice(at + removed);
@@ -115,13 +115,13 @@ describe('a text of JSON', () => {
   const withoutMarks = (text: string): string =>
     text.replace(/"(?:[^"\\]|\\.)*"|\ufeff/gs, (found) => (found === '\ufeff' ? ' ' : found));
 
-  it('is what JSON.parse finds, or is refused', () => {
+  it('is either parsed like JSON.parse does or rejected', () => {
     const property = fc.property(fc.oneof(anyText, damaged), (text) => {
       const [found, reference] = [
         outcome(() => parseJson(text, limits)),
         outcome(() => JSON.parse(withoutMarks(text))),
       ];
-      // Names that appear twice, and lone surrogates, are lost or changed by some readers.
+      // Duplicate field names and lone surrogates are valid JSON, but some parsers drop or alter them.
       if (found instanceof UnrepresentableJson) expect(reference).not.toBeInstanceOf(Error);
       else if (found instanceof MalformedJson) expect(reference).toBeInstanceOf(Error);
       else expect(JSON.parse(canonicalText(found as JsonValue))).toEqual(reference);
@@ -129,7 +129,7 @@ describe('a text of JSON', () => {
     fc.assert(property, { numRuns: cases(10_000) });
   });
 
-  it('has a mistake in the console where the node finds one', () => {
+  it('is reported as invalid by the console exactly when the server rejects it', () => {
     const property = fc.property(fc.oneof(anyText, damaged), (text) => {
       const found = outcome(() => parseJson(text, limits));
       if (text.includes('\ufeff') || found instanceof UnrepresentableJson) return;

@@ -1,6 +1,8 @@
 import fc from 'fast-check';
 
-/** Where formats, or their readers, disagree most: their own characters, and texts that look like other values. */
+/**
+ * The inputs on which formats and parsers disagree most: special characters, and strings that look like other types.
+ */
 const fragments = fc.constantFrom(
   ...[
     ' ',
@@ -58,7 +60,7 @@ export const texts = fc.oneof(
 );
 
 const digits = fc.stringMatching(/^[0-9]{1,6}$/);
-/** Numbers as a JSON text may have them, within what a double can hold. */
+/** JSON number literals within the range of a double. */
 export const numbers = fc
   .tuple(
     fc.constantFrom('', '-'),
@@ -73,7 +75,7 @@ export const numbers = fc
       sign + whole + (fraction === undefined ? '' : `.${fraction}`) + (exponent ?? []).join(''),
   );
 
-/** JavaScript puts names that look like indexes first, whatever the order in the text is. */
+/** Excludes integer-like names, which JavaScript moves to the front of an object. */
 const names = texts.filter((name) => !/^(?:\d+|__proto__)$/.test(name));
 const { value } = fc.letrec<{ value: string }>((tie) => ({
   value: fc.oneof(
@@ -88,5 +90,5 @@ const { value } = fc.letrec<{ value: string }>((tie) => ({
   ),
 }));
 
-/** JSON texts without white space. */
+/** Compact JSON texts. */
 export const jsonValues: fc.Arbitrary<string> = value;

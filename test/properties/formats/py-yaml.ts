@@ -1,14 +1,14 @@
 import { spawnSync } from 'node:child_process';
 import type { Lacking } from '../../support/lacking';
 
-/** Debian's Python has the package `python3-yaml`; another one that is found first may not. */
+/** Prefer Debian's Python, which has `python3-yaml`. Another one on the PATH may not. */
 const python = ['/usr/bin/python3', 'python3'].find(
   (each) => spawnSync(each, ['-c', 'import yaml'], { stdio: 'ignore' }).status === 0,
 );
 
-export const withoutPyYaml: Lacking = python === undefined ? 'there is no PyYAML here (python3-yaml)' : undefined;
+export const withoutPyYaml: Lacking = python === undefined ? 'PyYAML is not installed (python3-yaml)' : undefined;
 
-/** Dates, infinite numbers and names that are no texts are told by their kind, because JSON has none of them. */
+/** Dates, infinite numbers and non-string keys are tagged with their type, because JSON cannot represent them. */
 const program = `
 import json, sys, yaml
 
@@ -37,7 +37,7 @@ export interface PythonReading {
   readonly error?: string;
 }
 
-/** What PyYAML, the most used reader of YAML 1.1, makes of these texts. */
+/** Parses the texts with PyYAML, the most widely used YAML 1.1 parser. */
 export function readWithPyYaml(texts: readonly string[]): readonly PythonReading[] {
   const { stdout, stderr, status } = spawnSync(python ?? 'python3', ['-c', program], {
     input: JSON.stringify(texts),

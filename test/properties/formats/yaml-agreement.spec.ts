@@ -10,24 +10,24 @@ import { readWithPyYaml, withoutPyYaml } from './py-yaml';
 const written = (count: number) =>
   fc.sample(jsonValues, count).map((json) => ({ json, text: yamlText(parseStored(json)) }));
 
-/** Python has no whole number -0. */
+/** Python has no integer -0. */
 const withoutMinusZero = (value: unknown): unknown =>
   JSON.parse(JSON.stringify(value), (_, each: unknown) => (each === 0 ? 0 : each));
 
 describe('a value in YAML', () => {
-  it('is the same when it is read again, to the last digit', () => {
+  it('round-trips exactly, including all digits', () => {
     for (const { json, text } of written(cases(3_000)))
       expect([text, jsonText(readYaml(text).value)]).toEqual([text, json]);
   });
 
-  it.each(['1.1', '1.2'] as const)('is the same to the package yaml, as YAML %s', (version) => {
+  it.each(['1.1', '1.2'] as const)('is read identically by the yaml package as YAML %s', (version) => {
     for (const { json, text } of written(cases(1_500))) {
       const document = parseDocument(text, { version });
       expect([text, document.errors, document.toJS()]).toEqual([text, [], JSON.parse(json)]);
     }
   });
 
-  itUnless(installedByGate(withoutPyYaml), 'is the same to PyYAML', () => {
+  itUnless(installedByGate(withoutPyYaml), 'is read identically by PyYAML', () => {
     const all = written(cases(3_000));
     const found = readWithPyYaml(all.map(({ text }) => text));
     for (const [place, { json, text }] of all.entries())
@@ -35,7 +35,7 @@ describe('a value in YAML', () => {
   });
 });
 
-/** What looks like a number, a date, true, false or null, in whole or in part. */
+/** Fragments that look like all or part of a number, date, boolean or null. */
 const part = fc.constantFrom(
   ...['0', '1', '7', '8', '12', '.', '_', '+', '-', 'e', 'E', 'x', '0x', '0o', '0b', ':', 'a', 'f', 'ee', '~'],
   ...['y', 'n', 'yes', 'No', 'on', 'OFF', 'true', 'True', 'null', 'Null', '.inf', '.NaN', '2026-01-31', '12:30'],
@@ -43,13 +43,13 @@ const part = fc.constantFrom(
 const scalars = fc
   .array(part, { minLength: 1, maxLength: 5 })
   .map((parts) => parts.join(''))
-  // With a colon at its end it would be a name.
+  // With a trailing colon it would be a key.
   .filter((text) => !text.endsWith(':'));
-/** JSON has neither dates nor numbers to the base of 60: they are texts, as the guide says. */
+/** JSON has no dates or base-60 numbers, so these are read as strings, as documented. */
 const isTextByRule = (text: string): boolean => /^\d{4}-\d\d?-\d\d?|^[-+]?\d[\d_]*(?::[0-5]?\d)+/.test(text);
 
-describe('a scalar without quotes', () => {
-  itUnless(installedByGate(withoutPyYaml), 'is what readers of YAML 1.1 and 1.2 find, or is refused', () => {
+describe('an unquoted scalar', () => {
+  itUnless(installedByGate(withoutPyYaml), 'is either read as YAML 1.1 and 1.2 parsers read it, or rejected', () => {
     const accepted: { readonly text: string; readonly value: unknown }[] = [];
     for (const scalar of fc.sample(scalars, cases(5_000))) {
       const text = `- ${scalar}\n`;

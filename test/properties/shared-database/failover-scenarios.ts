@@ -13,7 +13,7 @@ import { aProjectRow } from '../../support/rows';
 import { aRowRegistry, changeEntry } from '../../support/state-rows';
 import { TestReplica } from '../../../libs/database-log/test/some-replicas';
 
-/** Brings a pair of servers into trouble. Answers which promise was broken, or nothing. */
+/** Injects a failure into a primary/standby pair. Returns the violated guarantee, or undefined. */
 export type Scenario = (pair: PostgresPair) => Promise<string | undefined>;
 
 async function withReplicas(
@@ -35,7 +35,7 @@ async function withReplicas(
   }
 }
 
-/** A replica that is still connected to a primary which was deposed must not answer reads with what that one has. */
+/** A replica that is still connected to the old primary must not serve stale reads from it. */
 export const readsOfDeposedPrimary: Scenario = (pair) =>
   withReplicas(pair, 2, async ([one, two]) => {
     if (!one || !two) return 'there are no replicas';
@@ -47,7 +47,10 @@ export const readsOfDeposedPrimary: Scenario = (pair) =>
     return read < index ? `a read was confirmed at ${read}, after ${index} was acknowledged` : undefined;
   });
 
-/** What only one disk has must be neither applied nor acknowledged, also when somebody ends the wait for the other. */
+/**
+ * An entry that only the primary has must not be applied or acknowledged, even if the wait for the standby is
+ * cancelled.
+ */
 export const waitForStandbyCancelled: Scenario = (pair) =>
   withReplicas(pair, 1, async ([one]) => {
     if (!one) return 'there is no replica';
@@ -56,7 +59,7 @@ export const waitForStandbyCancelled: Scenario = (pair) =>
     const proposed = one.propose('alone');
     const endWaits = (): Promise<number> => pair.primary.endWaits('pg_cancel_backend');
     await eventually('a commit waits', async () => (await endWaits()) || undefined);
-    // The commit of the lease may wait too, so one end is not enough.
+    // The lease commit may be waiting too, so cancel repeatedly.
     const isOver = Promise.race([proposed.then(Boolean, Boolean), delay(10_000, true)]);
     while (!(await Promise.race([isOver, delay(100, false)]))) await endWaits();
     const applied = one.consumer.commands.length;
@@ -66,7 +69,7 @@ export const waitForStandbyCancelled: Scenario = (pair) =>
     return applied > 1 || one.behind.length > 0 ? 'an entry was applied that the new primary does not have' : undefined;
   });
 
-/** An index that clients were shown must not mean something else after a failover that lost it. */
+/** An index that clients have seen must not be reused after a failover that lost its entry. */
 export const indexesAfterLoss: Scenario = (pair) =>
   withReplicas(pair, 1, async ([one]) => {
     if (!one) return 'there is no replica';
@@ -79,13 +82,13 @@ export const indexesAfterLoss: Scenario = (pair) =>
     await pair.failOver();
     await one.start(kept);
     const { index } = await one.propose('new');
-    return index <= lost ? `index ${index} was given again` : undefined;
+    return index <= lost ? `index ${index} was reused` : undefined;
   });
 
-/** On a busy machine, two writers rarely meet. */
+/** Needs many rounds, because two writers rarely overlap on a busy machine. */
 const mostRounds = 500;
 
-/** Two replicas that write the tables at once must leave what one would. */
+/** Two replicas writing the tables concurrently must produce the same result as one. */
 export const twoWriters: Scenario = async (pair) => {
   await queryOnce(pair.urlOf(), 'DROP SCHEMA public CASCADE; CREATE SCHEMA public');
   const dataSource = await openedDataSource(pair.urlOf());

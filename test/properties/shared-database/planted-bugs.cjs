@@ -1,4 +1,4 @@
-/** `node planted-bugs.cjs [part of a name]`: loads the sources as they are, and then with each bug. */
+/** Usage: `node planted-bugs.cjs [name filter]`. Runs each scenario on the original sources, then with its mutant. */
 const { load } = require('../../sim/register.cjs');
 const { run } = require('./planted-bugs.ts');
 

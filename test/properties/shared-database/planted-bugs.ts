@@ -3,19 +3,19 @@ import type { Mutant } from '../../sim/mutants';
 import type * as Scenarios from './failover-scenarios';
 
 /**
- * Each scenario keeps its promise with the code as it is, and breaks it with the bug that it is there for. Run by
- * `test/long/planted-database-bugs.spec.ts`, which reads a line for each.
+ * Each scenario must pass on the original code and fail with its mutant. `test/long/planted-database-bugs.spec.ts` runs
+ * this and reads one output line per run.
  */
 const planted: readonly (Mutant & { readonly caughtBy: keyof typeof Scenarios })[] = [
   {
-    name: 'a read barrier that only selects',
+    name: 'the read barrier only runs a SELECT',
     caughtBy: 'readsOfDeposedPrimary',
     file: 'libs/database-log/src/statements.ts',
     find: " CROSS JOIN pg_logical_emit_message(true, 'config-guardian'::text, ''::text) AS message",
     replace: '',
   },
   {
-    name: 'a read barrier without news that waits for no standby',
+    name: 'an idle read barrier does not wait for the standby',
     caughtBy: 'readsOfDeposedPrimary',
     file: 'libs/database-log/src/statements.ts',
     find: "'remote_write'",
@@ -29,14 +29,14 @@ const planted: readonly (Mutant & { readonly caughtBy: keyof typeof Scenarios })
     replace: 'if (notice === null)',
   },
   {
-    name: 'hardly any indexes are skipped after a failover',
+    name: 'too few indexes are skipped after a failover',
     caughtBy: 'indexesAfterLoss',
     file: 'libs/database-log/src/options.ts',
     find: 'skippedIndexes: 4_096',
     replace: 'skippedIndexes: 1',
   },
   {
-    name: 'two writers of the tables',
+    name: 'two replicas write the tables at once',
     caughtBy: 'twoWriters',
     file: 'apps/server/src/consensus/persister/meta.ts',
     find: 'WHERE id = 1 AND applied_index = $1`',
@@ -46,7 +46,7 @@ const planted: readonly (Mutant & { readonly caughtBy: keyof typeof Scenarios })
 
 type Load = (program: string, bug: Mutant | null) => typeof Scenarios;
 
-/** `only`: a part of the names of the bugs to plant. */
+/** `only` selects the mutants whose name contains it. */
 export async function run(load: Load, only = ''): Promise<void> {
   const program = require.resolve('./failover-scenarios');
   const pair = await PostgresPair.start();

@@ -31,7 +31,7 @@ const change = (index: number, term: number): Entry => {
   return { type: 'configuration', index, term, configuration: configuration(voters, [`l${index}`]) };
 };
 
-/** Members told of by hand: what they show, and what they sync. */
+/** Builds a history by hand: what each member emits and what it syncs to disk. */
 class History {
   readonly checker = new Checker(formedWith);
   private readonly views = voters.map((id) => {
@@ -65,7 +65,7 @@ class History {
     return this;
   }
 
-  /** Votes of these members for this one in this term, on disk and sent. */
+  /** The given members persist and send their votes for `candidate` in `term`. */
   votes(term: number, candidate: number, ...members: number[]): this {
     for (const member of members) {
       this.sync(member, term, candidate);
@@ -88,7 +88,7 @@ class History {
   }
 }
 
-/** Member 1 leads term 1 and has committed its no-op, which members 1 and 2 hold. */
+/** Member 1 leads term 1 and has committed its no-op, which is on the disks of members 1 and 2. */
 const aLedGroup = (): History =>
   new History()
     .votes(1, 1, 1, 2)
@@ -98,8 +98,8 @@ const aLedGroup = (): History =>
     .show(2, { entries: [noOp(1, 1)] })
     .commits(1, 1, 1);
 
-describe('the checker', () => {
-  it('has nothing against a history as it should be', () => {
+describe('Checker', () => {
+  it('accepts a valid history', () => {
     const history = aLedGroup();
     history.show(1, { committed: [noOp(1, 1)] });
     history.checker.applied(history.view(1), 1, nextState(0, noOp(1, 1), digestOf(noOp(1, 1))));
@@ -112,9 +112,13 @@ describe('the checker', () => {
   const bad: readonly (readonly [string, string, () => unknown])[] = [
     ['two leaders in a term', 'Election Safety', () => aLedGroup().votes(1, 3, 3).leads(3, 1)],
     ['a leader without a majority of votes', 'Election Safety', () => new History().votes(1, 1, 1).leads(1, 1)],
-    ['a leader that overwrites', 'Leader Append-Only', () => aLedGroup().show(1, { entries: [command(1, 1, 'x')] })],
     [
-      'two contents of one entry',
+      'a leader that overwrites its log',
+      'Leader Append-Only',
+      () => aLedGroup().show(1, { entries: [command(1, 1, 'x')] }),
+    ],
+    [
+      'two different entries at one index and term',
       'Log Matching',
       () =>
         aLedGroup()
@@ -122,7 +126,7 @@ describe('the checker', () => {
           .show(2, { entries: [command(2, 1, 'y')] }),
     ],
     [
-      'two predecessors of one entry',
+      'two different predecessors of one entry',
       'Log Matching',
       () =>
         aLedGroup()
@@ -144,7 +148,7 @@ describe('the checker', () => {
           .commits(1, 1, 1),
     ],
     [
-      'an earlier term’s entry committed by counting',
+      'an entry from an earlier term committed by counting replicas',
       'Own Term Commits',
       () =>
         new History()
@@ -154,7 +158,7 @@ describe('the checker', () => {
           .commits(1, 2, 1),
     ],
     [
-      'two decisions on one index',
+      'two different entries committed at one index',
       'State Machine Safety',
       () =>
         aLedGroup()
@@ -162,16 +166,16 @@ describe('the checker', () => {
           .commits(3, 2, 1),
     ],
     [
-      'a state machine in another state',
+      'a diverged state machine',
       'State Machine Safety',
       () => {
         const history = aLedGroup();
         history.checker.applied(history.view(1), 1, 42);
       },
     ],
-    ['a commit index that falls', 'Monotone Commit', () => aLedGroup().commits(1, 1, 0)],
+    ['a commit index that decreases', 'Monotone Commit', () => aLedGroup().commits(1, 1, 0)],
     [
-      'an entry handed out twice',
+      'an entry delivered twice',
       'Monotone Applied',
       () =>
         aLedGroup()
@@ -179,16 +183,16 @@ describe('the checker', () => {
           .show(1, { committed: [noOp(1, 1)] }),
     ],
     [
-      'two changes under way',
-      'One Change At A Time',
+      'two pending membership changes',
+      'Single Pending Change',
       () =>
         aLedGroup()
           .show(1, { entries: [change(2, 1)] })
           .show(1, { entries: [change(3, 1)] }),
     ],
     [
-      'a change before the term has committed anything',
-      'One Change At A Time',
+      'a membership change before the first commit of the term',
+      'Single Pending Change',
       () =>
         new History()
           .votes(1, 1, 1, 2)
@@ -201,7 +205,7 @@ describe('the checker', () => {
       () => new History().votes(1, 1, 1, 2).leads(1, 1).sync(1, 1, 1, noOp(1, 1)).commits(1, 1, 1),
     ],
     [
-      'a member counted for what it does not hold',
+      'a member counted for an entry it does not have',
       'Acknowledged Is Durable',
       () => {
         const history = aLedGroup();
@@ -210,7 +214,7 @@ describe('the checker', () => {
       },
     ],
     [
-      'a log cut above the database',
+      'a log compacted beyond the database',
       'Acknowledged Is Durable',
       () => {
         const history = aLedGroup();
@@ -228,17 +232,17 @@ describe('the checker', () => {
       () => aLedGroup().sync(3, 1, null).says(3, 1, { type: 'append-response', term: 1, reject: false, index: 1 }),
     ],
     [
-      'a request for votes in a term that is not on disk',
+      'a vote request for a term that is not on disk',
       'Promised Is Durable',
       () => new History().says(1, 2, { type: 'vote', term: 1, lastIndex: 0, lastTerm: 0, transfer: false }),
     ],
     [
       'two votes in a term',
-      'One Vote A Term',
+      'One Vote Per Term',
       () => new History().votes(1, 1, 2).show(2, { hardState: { term: 1, vote: 'n3#a', commit: 0 } }),
     ],
     [
-      'an entry applied before the own sync',
+      'an entry applied before the local sync',
       'Applied Is Synced',
       () =>
         aLedGroup()
@@ -247,8 +251,8 @@ describe('the checker', () => {
           .show(3, { committed: [noOp(1, 1)] }),
     ],
     [
-      'a configuration that is not the newest',
-      'Newest Configuration Counts',
+      'an outdated configuration in use',
+      'Latest Configuration Applies',
       () => {
         const history = aLedGroup();
         history.checker.goesBy(history.view(1), { configurationIndex: 7 } as never);
@@ -264,7 +268,7 @@ describe('the checker', () => {
       },
     ],
     [
-      'a read that goes back behind another',
+      'a read that sees older state than an earlier read',
       'Linearizable Reads',
       () => {
         const reads = new ReadOrder();
@@ -274,11 +278,11 @@ describe('the checker', () => {
     ],
   ];
 
-  it.each(bad)('sees %s (%s)', (_what, invariant, happen) => {
+  it.each(bad)('detects %s (%s)', (_what, invariant, happen) => {
     expect(happen).toThrow(expect.objectContaining({ name: 'Violation', invariant }));
   });
 
-  it('lets a read see more than it must, and reads that overlap see different things', () => {
+  it('allows reads to see newer state, and concurrent reads to differ', () => {
     const reads = new ReadOrder();
     reads.writeAcknowledged(5);
     const [first, second] = [reads.begin(), reads.begin()];

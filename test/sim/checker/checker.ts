@@ -8,7 +8,7 @@ import { Promises } from './promises';
 import { ReadOrder } from './read-order';
 import { require } from './violation';
 
-/** What a member starts from, as its storage tells it. */
+/** A member's initial state, as read from its storage. */
 export interface Booted {
   readonly term: number;
   readonly vote: MemberId | null;
@@ -19,7 +19,7 @@ export interface Booted {
   readonly entries: readonly Entry[];
 }
 
-/** Sees every step of every member as its driver and its disk see it, and says so when Raft's promises are broken. */
+/** Observes every step of every member at the driver and the disk, and throws when a Raft invariant is violated. */
 export class Checker {
   readonly entries = new EntryRegistry();
   readonly decided: Decided;
@@ -36,7 +36,7 @@ export class Checker {
     return this.leaders.size;
   }
 
-  /** A member that begins with an empty disk. */
+  /** Registers a member with an empty disk. */
   newMember(id: MemberId): MemberView {
     const view = new MemberView(id, new DurableLog());
     this.views.set(id, view);
@@ -56,7 +56,7 @@ export class Checker {
     }
   }
 
-  /** The work of one Ready, before the driver does any of it. */
+  /** Checks one Ready before the driver processes it. */
   ready(view: MemberView, ready: Ready): void {
     const { hardState, softState, snapshot, entries } = ready;
     const configurationBefore = view.configuration;
@@ -70,25 +70,25 @@ export class Checker {
     if (softState !== null) view.role = softState.role;
     if (hardState !== null) this.commit(view, hardState.commit, configurationBefore, configurationIndexBefore);
     const changes = led && view.configurationIndex !== configurationIndexBefore;
-    require(!changes || view.commit >= view.leadsFrom, 'One Change At A Time', () =>
-      `${view.id} changes the configuration at ${view.configurationIndex} before its term has committed anything`);
-    require(view.uncommittedChanges(this.decided.lastIndex) <= 1, 'One Change At A Time', () =>
-      `${view.id} holds ${view.uncommittedChanges(this.decided.lastIndex)} uncommitted configurations`);
+    require(!changes || view.commit >= view.leadsFrom, 'Single Pending Change', () =>
+      `${view.id} changes the configuration at ${view.configurationIndex} before committing an entry in its term`);
+    require(view.uncommittedChanges(this.decided.lastIndex) <= 1, 'Single Pending Change', () =>
+      `${view.id} has ${view.uncommittedChanges(this.decided.lastIndex)} uncommitted configurations`);
     if (ready.committed.length > 0) this.handOut(view, ready.committed);
     for (const message of ready.messages) this.promises.leaves(view, message);
   }
 
-  /** The state machine has taken entries: it must now be in the one state there is at that index. */
+  /** After applying entries, the state machine must match the expected state at that index. */
   applied(view: MemberView, index: number, state: number): void {
     require(index >= view.applied, 'Monotone Applied', () => `${view.id} went from ${view.applied} back to ${index}`);
     view.applied = index;
     require(state === this.decided.stateAt(index), 'State Machine Safety', () =>
-      `${view.id} is in another state than the decided one at ${index}`);
+      `${view.id} has diverged from the committed state at ${index}`);
   }
 
   private moveTerm(view: MemberView, term: number, vote: MemberId | null): void {
-    require(term >= view.term, 'One Vote A Term', () => `${view.id} went from term ${view.term} back to ${term}`);
-    require(term > view.term || view.vote === null || vote === view.vote, 'One Vote A Term', () =>
+    require(term >= view.term, 'One Vote Per Term', () => `${view.id} went from term ${view.term} back to ${term}`);
+    require(term > view.term || view.vote === null || vote === view.vote, 'One Vote Per Term', () =>
       `${view.id} voted for ${view.vote} and then for ${vote} in term ${term}`);
     view.term = term;
     view.vote = vote;
@@ -96,9 +96,9 @@ export class Checker {
 
   private takeSnapshot(view: MemberView, { snapshot }: Ready, led: boolean): void {
     const { index, term, configuration } = snapshot!;
-    require(!led, 'Leader Append-Only', () => `leader ${view.id} replaces its log by a snapshot`);
+    require(!led, 'Leader Append-Only', () => `leader ${view.id} replaces its log with a snapshot`);
     require(this.decided.termAt(index) === term, 'State Machine Safety', () =>
-      `${view.id} takes a snapshot at (${index}, term ${term}), decided is term ${this.decided.termAt(index)}`);
+      `${view.id} installs a snapshot at (${index}, term ${term}), but the committed term is ${this.decided.termAt(index)}`);
     view.log.restart({ index, term });
     view.configurations = [{ index, configuration }];
     view.handedOut = index;
@@ -135,8 +135,9 @@ export class Checker {
       `${view.id} commits ${commit}, its log ends at ${view.log.lastIndex}`);
     if (!this.decided.extend(view.log, commit, view.term, view.id)) return;
     require(view.log.termAt(commit) === view.term, 'Own Term Commits', () =>
-      `${view.id} commits up to ${commit} of term ${view.log.termAt(commit)} by counting in term ${view.term}`);
-    // A leader that appends a configuration while it commits has counted first by the one before, then by the new one.
+      `${view.id} commits up to ${commit} of term ${view.log.termAt(commit)} by counting replicas in term ${view.term}`);
+    // A leader that commits and appends a configuration in the same step has counted with the old configuration first,
+    // then the new one.
     const changed = view.configurationIndex !== beforeIndex;
     if (changed && beforeIndex > known) this.heldByQuorum(before, beforeIndex, view);
     if (!changed || !this.isHeldByQuorum(before, commit)) this.heldByQuorum(view.configuration, commit, view);
@@ -145,7 +146,9 @@ export class Checker {
     }
   }
 
-  /** Leader Completeness: a leader holds what is committed in any earlier term, also when that happens after its election. */
+  /**
+   * Leader Completeness: a leader has every entry committed in an earlier term, even one committed after its election.
+   */
   private mustHold({ id, term, log }: MemberView, index: number): void {
     require(index <= log.base || log.termAt(index) === this.decided.termAt(index), 'Leader Completeness', () =>
       `${id} leads term ${term} without the committed entry ${index} (term ${this.decided.termAt(index)})`);
@@ -154,11 +157,11 @@ export class Checker {
   private heldByQuorum(configuration: Configuration, index: number, view: MemberView): void {
     require(this.isHeldByQuorum(configuration, index), 'Acknowledged Is Durable', () => {
       const holders = [...this.views.values()].filter((other) => this.holds(other.id, index)).map(({ id }) => id);
-      return `${view.id} commits ${index} in term ${view.term}, on disk it is at ${holders.join(' ') || 'no member'}`;
+      return `${view.id} commits ${index} in term ${view.term}, but it is only durable on: ${holders.join(' ') || 'no member'}`;
     });
   }
 
-  /** On their disks, as if all crashed now, by a majority of each half. */
+  /** Whether the entry is on the disks of a majority of both the incoming and the outgoing voters. */
   isHeldByQuorum({ voters, outgoing }: Configuration, index: number, without: MemberId | null = null): boolean {
     return [voters, outgoing].every((half) => {
       const holders = half.filter((id) => id !== without && this.holds(id, index)).length;
@@ -174,16 +177,16 @@ export class Checker {
   private handOut(view: MemberView, committed: readonly Entry[]): void {
     const last = committed.at(-1)!;
     require(committed[0]!.index === view.handedOut + 1, 'Monotone Applied', () =>
-      `${view.id} is to apply ${committed[0]!.index} after ${view.handedOut}`);
+      `${view.id} is about to apply ${committed[0]!.index} after ${view.handedOut}`);
     require(last.index <= view.commit, 'State Machine Safety', () =>
-      `${view.id} is to apply ${last.index}, committed is ${view.commit}`);
+      `${view.id} is about to apply ${last.index}, but its commit index is ${view.commit}`);
     require(view.durable.log.termAt(last.index) === last.term, 'Applied Is Synced', () =>
-      `${view.id} is to apply ${last.index}, which is not on its own disk`);
+      `${view.id} is about to apply ${last.index}, which is not on its own disk`);
     view.handedOut = last.index;
   }
 
   /**
-   * A leader's knowledge of the others: until a member reaches a later term, its disk holds everything that this leader
+   * Checks the leader's match indexes. Until a member reaches a later term, its disk must have every entry the leader
    * counts for it.
    */
   believes(view: MemberView, progress: readonly MemberStatus[]): void {
@@ -196,33 +199,34 @@ export class Checker {
     }
   }
 
-  /** A member goes by the newest configuration in its log, committed or not (thesis 4.1). */
+  /** A member uses the latest configuration in its log, committed or not (Raft thesis, 4.1). */
   goesBy(view: MemberView, { configurationIndex }: Status): void {
-    require(configurationIndex === view.configurationIndex, 'Newest Configuration Counts', () =>
-      `${view.id} goes by the configuration at ${configurationIndex}, the newest in its log is at ${view.configurationIndex}`);
+    require(configurationIndex === view.configurationIndex, 'Latest Configuration Applies', () =>
+      `${view.id} uses the configuration at ${configurationIndex}, but the latest in its log is at ${view.configurationIndex}`);
   }
 
-  /** The log of a member begins with `firstIndex` now: what went must be in its database, durably. */
+  /** The log now starts at `firstIndex`. The compacted entries must be durable in the member's database. */
   cut(view: MemberView, firstIndex: number, durable: number): void {
     require(firstIndex - 1 <= durable, 'Acknowledged Is Durable', () =>
-      `${view.id} has cut its log up to ${firstIndex - 1}, its database is durable up to ${durable}`);
+      `${view.id} has compacted its log up to ${firstIndex - 1}, but its database is only durable up to ${durable}`);
   }
 
-  /** What a member must still have after the crash that it is in. */
+  /** The state that must survive the member's current crash. */
   kept({ durable }: MemberView): Kept {
     return { term: durable.term, vote: durable.vote, held: durable.log.heldOf(this.decided) };
   }
 
-  /** After a crash nothing that was durable may be gone, and nothing that was promised. */
+  /** Nothing that was durable or promised may be lost in a crash. */
   recovered(view: MemberView, before: Kept, log: WriteAheadLog, applied: number): void {
     const { durable, id } = view;
     const { term, vote, held } = before;
     durable.recovered(log);
     const kept = durable.term > term || (durable.term === term && (vote === null || durable.vote === vote));
     require(kept, 'Promised Is Durable', () =>
-      `${id} had term ${term} and vote ${vote} on disk, after a crash ${durable.term} and ${durable.vote}`);
+      `${id} had term ${term} and vote ${vote} on disk, but ${durable.term} and ${durable.vote} after a crash`);
     const still = durable.log.heldOf(this.decided);
-    require(still >= held, 'Acknowledged Is Durable', () => `${id} held ${held} on disk, after a crash only ${still}`);
+    require(still >= held, 'Acknowledged Is Durable', () =>
+      `${id} had entries up to ${held} on disk, but only up to ${still} after a crash`);
     require(applied >= durable.log.base, 'Acknowledged Is Durable', () =>
       `${id} has applied ${applied}, its log begins after ${durable.log.base}`);
     const installed = log.installing?.index === applied;
@@ -230,14 +234,15 @@ export class Checker {
       `${id} has applied ${applied}, its log ends at ${durable.log.lastIndex}`);
   }
 
-  /** The disk of a member as it would be if everything crashed now, read by the real recovery. */
+  /** Checks what the real recovery code would read from the member's disk after a crash right now. */
   inspected({ id, durable }: MemberView, log: WriteAheadLog): void {
     const found = new DurableLog();
     found.recovered(log);
     require(found.term === durable.term && found.vote === durable.vote, 'Promised Is Durable', () =>
-      `${id} would come back with term ${found.term} and vote ${found.vote}, not ${durable.term} and ${durable.vote}`);
+      `${id} would recover with term ${found.term} and vote ${found.vote}, not ${durable.term} and ${durable.vote}`);
     const [held, wanted] = [found.log.heldOf(this.decided), durable.log.heldOf(this.decided)];
-    require(held === wanted, 'Acknowledged Is Durable', () => `${id} would come back with ${held}, not with ${wanted}`);
+    require(held === wanted, 'Acknowledged Is Durable', () =>
+      `${id} would recover entries up to ${held}, not ${wanted}`);
   }
 }
 

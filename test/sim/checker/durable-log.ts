@@ -5,22 +5,22 @@ import type { WriteAheadLog } from '../../../libs/raft-node/src/wal/write-ahead-
 import { LogModel } from './log-model';
 
 /**
- * What a disk would give back if everything crashed now, read from the bytes that were synced: this does not ask the log
- * what it believes to have written.
+ * The log that would survive a crash right now. It is decoded from the synced bytes, independently of what the log
+ * believes it has written.
  */
 export class DurableLog {
   log = new LogModel();
   term = 0;
   vote: string | null = null;
 
-  /** These bytes of a file are durable now. Every write of the log begins with a frame, or is one of zeroes. */
+  /** Records bytes that just became durable. Every log write either starts with a frame or is all zeroes. */
   synced(bytes: Buffer): void {
     const frame = readFrame(bytes, 0);
     if (typeof frame === 'string') return;
     for (const record of decodeRecords(frame.payload)) this.apply(record);
   }
 
-  /** After a crash: some of what was not synced may be there as well. */
+  /** Resets the model after a crash, because some unsynced writes may have survived too. */
   recovered(log: WriteAheadLog): void {
     this.log = new LogModel(log.firstIndex - 1, log.termAt(log.firstIndex - 1));
     for (let index = log.firstIndex; index <= log.lastIndex; index++) this.log.put({ index, term: log.termAt(index)! });

@@ -10,8 +10,8 @@ export interface KnownEntry {
 }
 
 /**
- * Every entry that was ever in any log. Log Matching, entry by entry: an index and a term name one content and one
- * predecessor, hence, by induction, one whole log up to there.
+ * Every entry that has appeared in any log. Checks Log Matching per entry: an index and a term identify one content and
+ * one predecessor, and so, by induction, the whole log up to that index.
  */
 export class EntryRegistry {
   private readonly known: KnownEntry[][] = [];
@@ -24,12 +24,12 @@ export class EntryRegistry {
       const configuration = entry.type === 'configuration' ? entry.configuration : null;
       (this.known[index] ??= []).push({ term, previousTerm, digest, configuration });
       require(previousTerm <= term, 'Log Matching', () =>
-        `${where}: terms fall at ${index}, ${previousTerm} to ${term}`);
+        `${where}: the term decreases at ${index}, from ${previousTerm} to ${term}`);
       return;
     }
-    require(same.digest === digest, 'Log Matching', () => `${where} holds another entry at (${index}, term ${term})`);
+    require(same.digest === digest, 'Log Matching', () => `${where} has a different entry at (${index}, term ${term})`);
     require(same.previousTerm === previousTerm, 'Log Matching', () =>
-      `${where}: before (${index}, term ${term}) stands term ${previousTerm}, elsewhere ${same.previousTerm}`);
+      `${where}: (${index}, term ${term}) follows term ${previousTerm}, but term ${same.previousTerm} in another log`);
   }
 
   find(index: number, term: number): KnownEntry | undefined {
@@ -50,7 +50,7 @@ export function digestOf(entry: Entry): number {
   }
 }
 
-/** The state of a state machine that has applied this entry after that state. */
+/** The state that results from applying this entry to `state`. */
 export function nextState(state: number, { term }: { readonly term: number }, digest: number): number {
   return (Math.imul(state ^ digest, 0x9e3779b1) + term) >>> 0;
 }

@@ -1,6 +1,6 @@
 import type { Position } from '@config-guardian/raft';
 
-/** The terms of a log by index: enough to tell any two logs apart, once an index and a term name one entry only. */
+/** The terms of a log, by index. Given Log Matching, that is enough to compare two logs. */
 export class LogModel {
   /** `terms[0]` is the term of `base`, the position just before the first entry. */
   private terms: number[];
@@ -20,7 +20,7 @@ export class LogModel {
     return this.terms[index - this.base];
   }
 
-  /** The last writer of an index discards everything from there on. */
+  /** Writing an index truncates the log from that index on. */
   put({ index, term }: Position): void {
     const keep = index - this.base;
     if (keep < 1 || keep > this.terms.length)
@@ -34,7 +34,10 @@ export class LogModel {
     this.terms = [term];
   }
 
-  /** Up to here it is the same log as `decided`. Correct once Log Matching holds: only the end has to be looked at. */
+  /**
+   * The last index up to which this log matches the committed history. Given Log Matching, only the tail needs
+   * comparing.
+   */
   heldOf(decided: { readonly lastIndex: number; termAt(index: number): number | undefined }): number {
     let index = Math.min(this.lastIndex, decided.lastIndex);
     while (index > this.base && this.termAt(index) !== decided.termAt(index)) index--;

@@ -7,15 +7,15 @@ interface Placed {
   readonly configuration: Configuration;
 }
 
-/** What a running member has shown of itself. Its disk outlives it. */
+/** The observed state of a running member. `durable` survives restarts. */
 export class MemberView {
   term = 0;
   vote: MemberId | null = null;
   role: Role = 'follower';
   commit = 0;
-  /** Of a leader: the first entry of its term. */
+  /** For a leader, the index of the first entry of its term. */
   leadsFrom = 0;
-  /** The last index handed out to be applied, and the last one applied. */
+  /** The last index delivered for applying, and the last one applied. */
   handedOut = 0;
   applied = 0;
   log = new LogModel();

@@ -2,9 +2,11 @@ import type { Configuration, MemberId, Message } from '@config-guardian/raft';
 import type { MemberView } from './member-view';
 import { require } from './violation';
 
-/** A message that says something of a member's disk leaves only when that is so (thesis 3.8). */
+/**
+ * Checks that a member sends votes and acknowledgements only after the state behind them is on disk (Raft thesis, 3.8).
+ */
 export class Promises {
-  /** Who has given a vote to whom, by term, as far as the votes were on disk when they left. */
+  /** The candidate each member voted for, by term. Includes only votes that were on disk when sent. */
   private readonly votes = new Map<number, Map<MemberId, MemberId>>();
 
   constructor(private readonly views: ReadonlyMap<MemberId, MemberView>) {}
@@ -22,11 +24,14 @@ export class Promises {
     }
   }
 
-  /** A leader's votes, its own among them, are on the disks of a majority of each half of its configuration. */
+  /**
+   * A leader's votes, including its own, must be on the disks of a majority of both the incoming and the outgoing
+   * voters.
+   */
   elected(view: MemberView): void {
     const { durable, id, term } = view;
     require(durable.term === term && durable.vote === id, 'Promised Is Durable', () =>
-      `${id} leads term ${term}, on its disk it voted ${durable.vote} in ${durable.term}`);
+      `${id} leads term ${term}, but its disk has a vote for ${durable.vote} in term ${durable.term}`);
     this.note(term, id, id);
     const given = this.votes.get(term)!;
     const { voters, outgoing }: Configuration = view.configuration;
@@ -39,12 +44,12 @@ export class Promises {
 
   private asksForVote({ durable, id }: MemberView, term: number): void {
     require(durable.term >= term, 'Promised Is Durable', () =>
-      `${id} asks for votes in term ${term}, on disk is term ${durable.term}`);
+      `${id} requests votes in term ${term}, but its disk has term ${durable.term}`);
   }
 
   private votesFor({ durable, id }: MemberView, candidate: MemberId, term: number): void {
     require(durable.term > term || (durable.term === term && durable.vote === candidate), 'Promised Is Durable', () =>
-      `${id} grants ${candidate} its vote in term ${term}, on disk it voted ${durable.vote} in ${durable.term}`);
+      `${id} votes for ${candidate} in term ${term}, but its disk has a vote for ${durable.vote} in term ${durable.term}`);
     this.note(term, id, candidate);
   }
 
@@ -52,7 +57,7 @@ export class Promises {
     let given = this.votes.get(term);
     if (given === undefined) this.votes.set(term, (given = new Map()));
     const other = given.get(voter) ?? candidate;
-    require(other === candidate, 'One Vote A Term', () =>
+    require(other === candidate, 'One Vote Per Term', () =>
       `${voter} votes for ${other} and ${candidate} in term ${term}`);
     given.set(voter, candidate);
   }
@@ -63,12 +68,13 @@ export class Promises {
     { term, index }: { term: number; index: number },
   ): void {
     require(durable.term >= term, 'Promised Is Durable', () =>
-      `${id} answers in term ${term}, on disk is term ${durable.term}`);
+      `${id} responds in term ${term}, but its disk has term ${durable.term}`);
     const leader = this.views.get(to);
     if (durable.term > term || leader?.role !== 'leader' || leader.term !== term) return;
     if (index <= Math.max(leader.log.base, durable.log.base)) return;
     const [theirs, own] = [leader.log.termAt(index), durable.log.termAt(index)];
     require(own !== undefined && own === theirs, 'Promised Is Durable', () =>
-      `${id} acknowledges ${index} (term ${theirs}) to ${to}, on its disk is term ${own} of ${durable.log.lastIndex}`);
+      `${id} acknowledges ${index} (term ${theirs}) to ${to}, but its disk has term ${own} there and ends at ` +
+      `${durable.log.lastIndex}`);
   }
 }

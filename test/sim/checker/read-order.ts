@@ -1,8 +1,8 @@
 import { require } from './violation';
 
 /**
- * Linearizability of reads. All members apply one history, so a position in it stands for what a read saw: it must not
- * lie before a write that was acknowledged, or what another read saw, before this read began.
+ * Checks that reads are linearizable. All members apply the same history, so a log index identifies what a read saw.
+ * That index must not be lower than any write acknowledged, or any read completed, before the read began.
  */
 export class ReadOrder {
   private visible = 0;
@@ -12,7 +12,7 @@ export class ReadOrder {
     if (index > this.visible) this.visible = index;
   }
 
-  /** The earliest position that a read beginning now may see. */
+  /** The lowest index that a read starting now may see. */
   begin(): number {
     return this.visible;
   }

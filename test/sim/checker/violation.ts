@@ -7,11 +7,11 @@ export const INVARIANTS = [
   'State Machine Safety',
   'Monotone Commit',
   'Monotone Applied',
-  'One Change At A Time',
-  'Newest Configuration Counts',
+  'Single Pending Change',
+  'Latest Configuration Applies',
   'Acknowledged Is Durable',
   'Promised Is Durable',
-  'One Vote A Term',
+  'One Vote Per Term',
   'Applied Is Synced',
   'Linearizable Reads',
   'Damage Is Detected',
@@ -20,7 +20,7 @@ export const INVARIANTS = [
 
 export type Invariant = (typeof INVARIANTS)[number];
 
-/** What must never be was seen. */
+/** Thrown when an invariant is violated. */
 export class Violation extends Error {
   override readonly name = 'Violation';
 

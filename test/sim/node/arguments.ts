@@ -9,8 +9,8 @@ export interface NodeArguments {
 }
 
 export const USAGE = `npm run sim:node -- [--seeds 500] [--milliseconds 10000] [--seed S] [--first 1] [--trace] [--jobs N]
-  --seed S        runs this seed alone; with --trace it prints what happens
-  --milliseconds  of simulated time in which harm is done`;
+  --seed S        run only this seed; add --trace to print every event
+  --milliseconds  how long to inject faults, in simulated time`;
 
 export const USUAL_MS = 10_000;
 
@@ -33,6 +33,6 @@ export function readArguments(given: readonly string[], processors: number): Nod
 }
 
 function whole(name: string, text: string): number {
-  if (!/^[1-9]\d{0,8}$/.test(text)) throw new RangeError(`--${name} must be a whole number above 0, not ${text}`);
+  if (!/^[1-9]\d{0,8}$/.test(text)) throw new RangeError(`--${name} must be a positive integer, got ${text}`);
   return Number(text);
 }

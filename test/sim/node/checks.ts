@@ -9,10 +9,12 @@ import type { Scene } from './scene';
 import { LOG, LOG_DIRECTORY } from './settings';
 import type { Truth } from './truth';
 
-/** Watches the node from outside: its disk, its database, what it applies and what it promises. */
+/**
+ * Checks the node's invariants from the outside, by observing its disk, database, applied entries and acknowledgements.
+ */
 export class Checks {
   private readonly durable = new DurableLog();
-  /** Of an installation whose mark is durable and whose end is not. */
+  /** The index of a snapshot install whose start marker is durable but whose end marker is not. */
   private installing: number | null = null;
   private isRecovering = false;
 
@@ -26,7 +28,7 @@ export class Checks {
     return this.installing !== null;
   }
 
-  /** Recovery writes again what it has read: that is taken from what it reads. */
+  /** Ignores writes during recovery: it rewrites what it has read, and the model is rebuilt from the recovered log. */
   synced(bytes: Buffer): void {
     if (this.isRecovering) return;
     try {
@@ -42,7 +44,7 @@ export class Checks {
     this.installing = installing;
   }
 
-  /** Before the node itself opens its log: what was synced has to be there. */
+  /** Runs before the node opens its log. Everything that was synced must still be there. */
   recovered(disk: WatchedDisk): void {
     if (!WriteAheadLog.exists(disk, LOG_DIRECTORY)) return;
     this.isRecovering = true;
@@ -52,13 +54,16 @@ export class Checks {
       this.durable.recovered(log);
       this.installing = log.installing?.index ?? null;
     } catch (error) {
-      this.scene.violated('Boot Needs No Hand', String(error));
+      this.scene.violated('Boots Unattended', String(error));
     } finally {
       this.isRecovering = false;
     }
   }
 
-  /** A later leader's entries may have been written over it, or a snapshot's end: written, not synced, and there by luck. */
+  /**
+   * Synced entries may have been replaced by a later leader's entries or by a finished install. Such writes can survive
+   * a crash without having been synced.
+   */
   private kept(log: WriteAheadLog): void {
     const { log: before } = this.durable;
     if (this.installing !== null && log.installing === null) return;
@@ -91,26 +96,29 @@ export class Checks {
       if (isNew && this.isAlone) this.truth.commit(entry);
       else if (isNew) this.scene.violated('Only Committed Is Applied', `entry ${entry.index} of term ${entry.term}`);
       else if (!this.truth.isSame(entry)) {
-        this.scene.violated('Applied Never Changes', `entry ${entry.index} of term ${entry.term} is another one`);
+        this.scene.violated(
+          'Applied Never Changes',
+          `entry ${entry.index} of term ${entry.term} differs from the committed one`,
+        );
       }
     }
     this.scene.mark(state.appliedIndex);
     this.state(state);
   }
 
-  /** Others see a commit of the node. The log must hold what it stands for, or be about to. */
+  /** Called when a database commit becomes visible. The durable log must contain its index, or be installing it. */
   committed(server: SimulatedServer): void {
     this.changeset(server);
     const index = server.appliedIndex ?? 0;
     const { lastIndex } = this.durable.log;
     if (index <= lastIndex || index === this.installing) return;
     this.scene.violated(
-      'Database Behind The Log',
-      `the database stands at ${index}, the durable log ends at ${lastIndex}`,
+      'Database Never Ahead Of Log',
+      `the database is at ${index}, but the durable log ends at ${lastIndex}`,
     );
   }
 
-  /** Whoever reads the database finds all that the newest changeset changed, or nothing of it. */
+  /** A database reader must see all of the latest changeset or none of it. */
   private changeset({ visible }: SimulatedServer): void {
     const newest = [...visible.of('changesets').values()].at(-1);
     if (newest === undefined) return;
@@ -120,14 +128,17 @@ export class Checks {
     const [items, revisions] = [count('changeset_items', 'index'), count('config_revisions', 'mod_index')];
     this.scene.counts['changesets seen'] += 1;
     if (items === Number(title) && revisions === items) return;
-    const found = `${items} items and ${revisions} revisions are there`;
-    this.scene.violated('Changesets Are Whole', `the changeset at ${index} has ${title} items, ${found}`);
+    const found = `but ${items} items and ${revisions} revisions are stored`;
+    this.scene.violated('Changesets Are Atomic', `the changeset at ${index} has ${title} items, ${found}`);
   }
 
-  /** The log may let go of this. */
+  /** Called when the log is allowed to compact up to `index`. */
   released(index: number, server: SimulatedServer): void {
     if (index <= server.safeIndex) return;
-    this.scene.violated('Forgotten Is Durable', `${index} is released, a crash leaves ${server.safeIndex}`);
+    this.scene.violated(
+      'Compacted Is Durable',
+      `${index} was released, but the database is only durable up to ${server.safeIndex}`,
+    );
   }
 
   acknowledged(index: number): void {
@@ -147,13 +158,16 @@ export class Checks {
   flushed(index: number, { appliedIndex = 0 }: SimulatedServer): void {
     this.scene.counts['flushes awaited'] += 1;
     if (appliedIndex >= index) return;
-    this.scene.violated('Flushed Is Visible', `${index} is told to be visible, the database stands at ${appliedIndex}`);
+    this.scene.violated(
+      'Flushed Is Visible',
+      `${index} was reported as visible, but the database is at ${appliedIndex}`,
+    );
   }
 
   database({ visible }: SimulatedServer): void {
     const { counts } = this.scene;
     const fault = this.truth.differenceOf(visible, (rows) => (counts['rows compared'] += rows));
-    if (fault !== undefined) this.scene.violated('Database Is A Replay', fault);
+    if (fault !== undefined) this.scene.violated('Database Matches Replay', fault);
   }
 
   private state({ machine }: NodeState): void {
@@ -161,6 +175,6 @@ export class Checks {
     if (position.index === 0) return;
     const expected = this.truth.at(position.index)?.position;
     if (expected?.rowHash === position.rowHash && expected.auditHead.hash === position.auditHead.hash) return;
-    this.scene.violated('State Is A Replay', `the state at ${position.index} is not what the entries give`);
+    this.scene.violated('State Matches Replay', `the state at ${position.index} differs from a replay of the log`);
   }
 }

@@ -35,9 +35,9 @@ export interface ComputerParts {
   readonly checks: Checks;
   readonly isAlone: boolean;
   readonly link: Link;
-  /** Where snapshots lie: on a real disk, because the code under test takes them from there. */
+  /** The snapshot directory. It is on a real disk, because the code under test reads snapshots from there. */
   readonly directory: string;
-  /** What is done instead of a boot, once. */
+  /** A hook that runs before each boot. */
   readonly beforeBoot: (computer: Computer) => Promise<void>;
 }
 
@@ -46,11 +46,11 @@ export interface Process {
   node?: { readonly log: RaftLog<Applied>; readonly state: NodeState };
 }
 
-/** A computer with its disk and its database, and the one process that runs on it: the real log, state and persister. */
+/** A machine with a disk, a database and one process, which runs the real log, state and persister. */
 export class Computer {
   readonly disk: WatchedDisk;
   readonly server: SimulatedServer;
-  /** The disk was told to fail: a log that ends for that is right. */
+  /** A disk error was injected, so a fatal log error is expected. */
   diskFails = false;
   life: Process = { isOver: true };
   private readonly diskChance: Chance;
@@ -68,7 +68,7 @@ export class Computer {
     return this.life.isOver ? undefined : this.life.node;
   }
 
-  /** Something dies, and what it takes with it starts again by itself. */
+  /** Injects a crash. Whatever crashed restarts automatically. */
   die(death: Death, at?: Step): void {
     const { scene, chance } = this.parts;
     scene.counts[death] += 1;
@@ -83,7 +83,7 @@ export class Computer {
     const life: Process = { isOver: false };
     this.life = life;
     scene.counts.boots += 1;
-    // Whatever was about to fail did so while nobody was there.
+    // Clear any pending disk fault left over from the previous process.
     this.disk.kill();
     this.diskFails = false;
     checks.recovered(this.disk);
@@ -120,7 +120,7 @@ export class Computer {
         ready: () => state.ready(),
       });
     } catch (error) {
-      if (life.isOver) scene.counts['boots cut short'] += 1;
+      if (life.isOver) scene.counts['boots interrupted'] += 1;
       else this.gaveUp(error, chance.between(20, 200));
     }
   }
@@ -136,7 +136,7 @@ export class Computer {
         transport: {
           send: (message: Message) => void (life.isOver || link.send(message)),
           request: (_: string, method: string, body: Uint8Array) =>
-            life.isOver ? Promise.reject(new PeerError('gone', 'the process is over')) : link.request(method, body),
+            life.isOver ? Promise.reject(new PeerError('gone', 'the process has exited')) : link.request(method, body),
         },
         snapshotsDirectory: join(directory, 'snapshots'),
       }),
@@ -158,7 +158,7 @@ export class Computer {
       log.release(index);
     };
     const onMessage = (message: string): void => {
-      if (/they are written again/.test(message)) scene.counts['written again'] += 1;
+      if (/writing them again/.test(message)) scene.counts['written again'] += 1;
       scene.trace(message);
     };
     return NodeState.restore(
@@ -176,15 +176,15 @@ export class Computer {
     );
   }
 
-  /** The process ends itself: right only for a disk that failed, or an installation that the database cut short. */
+  /** The process may only exit after a disk error, or after a database error during a snapshot install. */
   private fatal(error: Error, life: Process): void {
     const { scene, chance, checks } = this.parts;
     if (life.isOver) return;
     const isOfDisk = this.diskFails && /EIO|simulated fault/.test(String(error));
     const isOfInstall = checks.isInstalling && isTransient(error);
     if (!isOfDisk && !isOfInstall)
-      scene.violated('A Node Lives On', `the process ends: ${error.stack ?? error.message}`);
-    scene.trace(`the process ends: ${error.message}`);
+      scene.violated('No Unexpected Exit', `the process exits: ${error.stack ?? error.message}`);
+    scene.trace(`the process exits: ${error.message}`);
     this.end(chance.happens(0.5) ? 'kill' : 'power-loss');
   }
 
@@ -192,8 +192,8 @@ export class Computer {
     const { scene } = this.parts;
     const text = error instanceof Error ? error.message : String(error);
     const isOfDisk = this.diskFails && /EIO|simulated fault/.test(text);
-    if (!isTransient(error) && !isOfDisk) scene.violated('Boot Needs No Hand', text);
-    scene.trace(`does not start: ${text}`);
+    if (!isTransient(error) && !isOfDisk) scene.violated('Boots Unattended', text);
+    scene.trace(`failed to start: ${text}`);
     this.end('kill', pauseMs);
   }
 

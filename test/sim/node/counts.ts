@@ -1,4 +1,4 @@
-/** What is done to a node, and what it does. Each must occur in a run of many seeds, or the run has proven less than it says. */
+/** The faults and activities that are counted. A run with many seeds must cover each of them. */
 export const NODE_COUNTS = [
   'kill',
   'power-loss',
@@ -21,15 +21,15 @@ export const NODE_COUNTS = [
   'installs',
   'installs undone',
   'installs finished at boot',
-  'log cuts',
+  'log compactions',
   'boots',
-  'boots cut short',
+  'boots interrupted',
   'flushes awaited',
   'rows compared',
   'changesets seen',
   'refused: old log',
   'refused: old database',
-  'refused: database of another',
+  'refused: foreign database',
   'refused: changed row',
 ] as const;
 export type NodeCount = (typeof NODE_COUNTS)[number];

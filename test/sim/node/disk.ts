@@ -9,11 +9,11 @@ import type { Death, Side, Step } from './steps';
 export interface DiskParts {
   readonly scene: Scene;
   readonly disk: WatchedDisk;
-  /** The process whose disk it is. */
+  /** The process that uses the disk. */
   readonly life: { readonly isOver: boolean };
   readonly chance: Chance;
   readonly die: (death: Death, step: Step) => void;
-  /** The mark of an installation, or its end, is durable. */
+  /** Called when the start or end marker of a snapshot install becomes durable. */
   readonly onMark: (installing: number | null) => void;
 }
 
@@ -25,7 +25,7 @@ interface Written {
 
 const inLog: Written = { write: 'log write', sync: 'log sync' };
 
-/** The disk of one life of the process, with a crash point on both sides of everything that is done to it. */
+/** The disk as one run of the process sees it, with a crash point before and after every operation. */
 export class SteppedDisk implements FileSystem {
   constructor(private readonly parts: DiskParts) {}
 
@@ -51,7 +51,7 @@ export class SteppedDisk implements FileSystem {
 
   remove(path: string): void {
     this.step('segment remove', () => this.parts.disk.remove(path));
-    this.parts.scene.counts['log cuts'] += 1;
+    this.parts.scene.counts['log compactions'] += 1;
   }
 
   syncDirectory(directory: string): void {
@@ -62,7 +62,7 @@ export class SteppedDisk implements FileSystem {
     return this.parts.disk.lock(directory);
   }
 
-  /** A disk takes its time, and what waits for it meets what goes on without it. */
+  /** Simulates disk latency, so that work waiting for the disk interleaves with other work. */
   waitWhileStalled(): Promise<void> | undefined {
     const { scene, chance } = this.parts;
     const dice = chance.next();
@@ -109,7 +109,7 @@ export class SteppedDisk implements FileSystem {
   }
 }
 
-/** Every write of the log begins with a frame, or is one of zeroes. */
+/** Every log write either starts with a frame or is all zeroes. */
 function whatIsIn(bytes: Uint8Array): Written {
   const frame = readFrame(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength), 0);
   if (typeof frame === 'string') return inLog;

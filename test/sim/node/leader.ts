@@ -21,14 +21,14 @@ export interface LeaderParts {
   readonly send: (message: Message) => void;
 }
 
-/** How long an answer is waited for before the same is sent again. */
+/** How long to wait for a response before resending. */
 const PATIENCE_MS = 150;
 const HEARTBEAT_MS = 50;
 
 /**
- * The rest of the group, standing in for two members that lose nothing: one of them leads, commits with the other's help
- * whether the node is there or not, overwrites at a change of leader what was not committed, and cuts its log soon, so
- * that a node which lags needs a snapshot.
+ * Simulates the other two members of the group, which never lose data. One of them leads and commits with the other,
+ * with or without the node under test. Uncommitted entries are overwritten when the leader changes. The log is
+ * compacted early, so a lagging node needs a snapshot.
  */
 export class Leader {
   term = 1;
@@ -61,7 +61,7 @@ export class Leader {
     return this.entries[index - 1]?.term ?? 0;
   }
 
-  /** What there is gets committed. */
+  /** Commits every entry in the log. */
   commitAll(): void {
     this.commitTo(this.lastIndex);
   }
@@ -96,7 +96,7 @@ export class Leader {
     this.replicate();
   }
 
-  /** The node hears nothing new for a while; then the log of the leader begins later than the node's ends. */
+  /** Stops replicating for a while, then compacts the leader's log past the end of the node's log. */
   leaveBehind(): void {
     const { chance, scene } = this.parts;
     const until = scene.time.now + chance.between(50, 500);

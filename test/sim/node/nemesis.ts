@@ -14,10 +14,10 @@ export interface Victims {
   readonly planted: PlantedFaults;
 }
 
-/** What a server that is there may refuse a statement with, and take it later. */
+/** Transient errors that a running server can return for a statement. */
 const REFUSALS = ['57014', '40001', '53100', '55P03'];
 
-/** Does harm at random, until it is told to stop. */
+/** Injects random faults until it is stopped. */
 export class Nemesis {
   private isStopped = false;
 
@@ -25,7 +25,7 @@ export class Nemesis {
     private readonly victims: Victims,
     private readonly meanMs: number,
   ) {
-    // The first boot has steps that no other has.
+    // Some steps only occur during the first boot.
     if (victims.chance.happens(0.3)) this.arm(['boot insert', 'log write', 'segment create', 'directory sync']);
     this.plan();
   }
@@ -72,7 +72,9 @@ export class Nemesis {
     scene.plan.arm({ step: chance.pick(steps)!, side: chance.pick(SIDES)!, death: chance.pick(DEATHS)! });
   }
 
-  /** The process dies with commits that are not safe, and the database when the next one has only begun to write. */
+  /**
+   * Kills the process while it has unsynced commits, then crashes the database just as the next process starts writing.
+   */
   private strikeTwice(): void {
     const { scene, chance, computer } = this.victims;
     computer.die('kill');

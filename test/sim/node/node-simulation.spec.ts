@@ -9,8 +9,8 @@ import type { NodeOutcome } from './simulation';
 import { simulate } from './simulation';
 import { STEPS } from './steps';
 
-describe('the simulator of one node', () => {
-  it.each([2, 3, 4, 18])('finds nothing wrong with seed %i', async (seed) => {
+describe('the single-node simulator', () => {
+  it.each([2, 3, 4, 18])('finds no violation with seed %i', async (seed) => {
     const { failure, counts, events } = await simulate({ seed, milliseconds: 5_000 });
     expect(failure).toBeNull();
     expect(events).toBeGreaterThan(500);
@@ -18,14 +18,14 @@ describe('the simulator of one node', () => {
     expect(counts['rows compared']).toBeGreaterThan(0);
   });
 
-  it('runs the same run again, and another with another seed', async () => {
+  it('is deterministic for a seed, and differs between seeds', async () => {
     const run = (seed: number): Promise<NodeOutcome> => simulate({ seed, milliseconds: 3_000 });
     const first = await run(7);
     expect(await run(7)).toEqual(first);
     expect((await run(8)).hash).not.toBe(first.hash);
   });
 
-  it('fails a long run in which something never happened', async () => {
+  it('fails a long run with incomplete coverage', async () => {
     const outcome = await simulate({ seed: 2, milliseconds: 500 });
     const totals = new NodeTotals();
     totals.add(outcome);
@@ -43,35 +43,35 @@ describe('the simulator of one node', () => {
     expect(report(readArguments(['--seed', '2'], 1), totals, 1)).toMatchObject({ passed: false });
   });
 
-  it('reads its command line', () => {
+  it('parses its arguments', () => {
     expect(readArguments(['--seed', '9', '--trace'], 2)).toEqual({
       ...{ firstSeed: 9, seeds: 1, milliseconds: 10_000, trace: true, jobs: 2 },
     });
     expect(() => readArguments(['--seeds', 'many'], 2)).toThrow('--seeds');
   });
 
-  it('knows each step by one name', () => {
+  it('has unique step names', () => {
     expect(new Set(STEPS).size).toBe(STEPS.length);
   });
 
-  it('reads arrays as they are sent', () => {
+  it('parses arrays in the wire format', () => {
     const texts = ['a', null, '', 'NULL', 'b"c\\d, {é}'];
     expect(elementsOf(textArray(texts))).toEqual(texts);
     expect(elementsOf(textArray([]))).toEqual([]);
     expect(elementsOf('{1,NULL,3}')).toEqual(['1', null, '3']);
     expect(elementsOf('{}')).toEqual([]);
-    expect(() => elementsOf('{"a"}')).toThrow('does not understand');
+    expect(() => elementsOf('{"a"}')).toThrow('cannot parse');
   });
 });
 
-describe('the planted bugs of one node', () => {
+describe('single-node mutants', () => {
   const root = join(__dirname, '..', '..', '..');
 
-  it('have names of their own', () => {
+  it('have unique names', () => {
     expect(new Set(NODE_MUTANTS.map(({ name }) => name)).size).toBe(NODE_MUTANTS.length);
   });
 
-  it.each(NODE_MUTANTS)('$name: has exactly one place', ({ file, find, replace }) => {
+  it.each(NODE_MUTANTS)('$name: matches the source exactly once', ({ file, find, replace }) => {
     expect(readFileSync(join(root, file), 'utf8').split(find)).toHaveLength(2);
     expect(replace).not.toBe(find);
   });

@@ -24,14 +24,14 @@ interface Planted {
   readonly tables: Tables;
 }
 
-/** Faults that a node must refuse to start with: each is planted, refused and taken back. */
+/** Corruption that must stop a node from starting. Each case is tried on a copy, checked and discarded. */
 export class PlantedFaults {
   private saved: Saved | undefined;
   private isDue = false;
 
   constructor(private readonly chance: Chance) {}
 
-  /** Copies of disk and database, to be put in the place of newer ones later. */
+  /** Saves copies of the disk and the database, to substitute for newer ones later. */
   save({ disk, server }: Computer): void {
     const copy = disk.asIfCrashed();
     if (!WriteAheadLog.exists(copy, LOG_DIRECTORY)) return;
@@ -75,8 +75,8 @@ export class PlantedFaults {
     life.isOver = true;
     if ([DatabaseError, LogMismatch, LogDamaged].some((refusal) => answer instanceof refusal)) return;
     scene.violated(
-      'Damage Is Refused',
-      `${planted.count}: the answer is ${answer instanceof Error ? answer.stack : 'a start'}`,
+      'Corruption Is Rejected',
+      `${planted.count}: expected a startup error, got ${answer instanceof Error ? answer.stack : 'a successful start'}`,
     );
   }
 
@@ -96,7 +96,7 @@ export class PlantedFaults {
     const meta = tables.of('raft_meta').get('1')!;
     const foreign = tables.copy();
     foreign.of('raft_meta').set('1', { ...meta, incarnation: 'another' });
-    found.push({ count: 'refused: database of another', disk, tables: foreign });
+    found.push({ count: 'refused: foreign database', disk, tables: foreign });
     const changed = tables.copy();
     const [id, row] = [...changed.of('users')][0] ?? [];
     if (id !== undefined) {

@@ -17,7 +17,10 @@ import { usersFeature } from '../../../apps/server/src/users/users.feature';
 import { users } from '../../../apps/server/src/users/users.table';
 import type { Chance } from '../chance';
 
-/** A user gets an address; whoever had it loses it, or everything. Without an address the user goes. */
+/**
+ * Assigns an email address to a user. The previous owner gets another address or is deleted. A null address deletes the
+ * user.
+ */
 interface Shuffle {
   readonly user: string;
   readonly email: string | null;
@@ -76,7 +79,10 @@ const aRevision = (user: string, content: string, index: number, at: string) => 
 const [root, keys] = ['root', ['a', 'b', 'c', 'd', 'e', 'f']];
 const place = { projectId: 'together', schemaId: 'schema' };
 
-/** What changesets need around them, if it is not there yet: what was proposed may never be committed. */
+/**
+ * Creates the user, project and schema that changesets need, if missing. It is proposed repeatedly, because a proposal
+ * may never commit.
+ */
 const found = defineCommand<object, null>({
   type: 'sim.found',
   version: 1,
@@ -99,7 +105,10 @@ export const aSimulatedRegistry = (): CommandRegistry =>
     commands: [shuffle, found],
   });
 
-/** Some configs together, created, changed or deleted: often one of them cannot be, and then none may. The title tells how many they are. */
+/**
+ * Creates, updates or deletes several configs. Often one item is invalid, and then none may be applied. The title is
+ * the number of items.
+ */
 function aChangeset(chance: Chance, number: number): ApplyChangeset {
   const chosen = keys.filter(() => chance.happens(0.4));
   const closure = [{ schemaId: place.schemaId, version: 1 }];
@@ -114,7 +123,7 @@ function aChangeset(chance: Chance, number: number): ApplyChangeset {
   return { changesetId: `changeset-${number}`, title: String(items.length), note: null, reverts: null, items };
 }
 
-/** Few users and few addresses, so that what is written meets what was; now and then a command comes a second time. */
+/** Generates commands over a few users and addresses, so that writes often conflict. Some commands are sent twice. */
 export class Commands {
   private count = 0;
 

@@ -4,7 +4,7 @@ import { NODE_COUNTS, noNodeCounts } from './counts';
 import type { NodeOutcome } from './simulation';
 import { noCrashes, SIDES, STEPS } from './steps';
 
-/** So many seeds of the usual length, and nothing that can happen is left to luck. */
+/** With this many seeds of the default length, every fault and activity is expected to occur. */
 const SEEDS_FOR_ALL = 300;
 
 export class NodeTotals {
@@ -24,7 +24,7 @@ export class NodeTotals {
     if (outcome.failure !== null) this.failed.push(outcome);
   }
 
-  /** What did not occur although every run of many seeds has to have met it. */
+  /** The faults, activities and crash points that never occurred. */
   get missing(): string[] {
     const points = STEPS.flatMap((step) =>
       SIDES.filter((side) => this.crashes[step][side] === 0).map((side) => `a crash ${side} ${step}`),
@@ -38,7 +38,7 @@ export interface NodeReport {
   readonly passed: boolean;
 }
 
-/** What a run has seen, and whether it has seen enough to prove anything. */
+/** Summarizes a run and decides whether its coverage is sufficient. */
 export function report(given: NodeArguments, totals: NodeTotals, seconds: number): NodeReport {
   const { counts, crashes, failed, missing } = totals;
   const isJudged = given.milliseconds >= USUAL_MS && given.seeds >= SEEDS_FOR_ALL;
@@ -50,10 +50,8 @@ export function report(given: NodeArguments, totals: NodeTotals, seconds: number
     `crashes before/after: ${points.join(', ')}`,
     `violations ${failed.length}`,
   ];
-  if (!isJudged)
-    lines.push(`not judged by everything at least once: that takes ${SEEDS_FOR_ALL} seeds of ${USUAL_MS} ms`);
-  else if (missing.length > 0)
-    lines.push(`never happened: ${missing.join(', ')}: this run has proven less than it should`);
+  if (!isJudged) lines.push(`coverage not checked: it needs ${SEEDS_FOR_ALL} seeds of ${USUAL_MS} ms`);
+  else if (missing.length > 0) lines.push(`never happened: ${missing.join(', ')}: insufficient coverage`);
   return { lines, passed: failed.length === 0 && !(isJudged && missing.length > 0) };
 }
 

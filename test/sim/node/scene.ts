@@ -5,41 +5,41 @@ import type { CrashCounts } from './steps';
 import { CrashPlan, noCrashes } from './steps';
 import { VirtualTime } from './virtual-time';
 
-/** What must hold whatever dies, and when. */
+/** The invariants that must hold across any crash. */
 export const NODE_INVARIANTS = [
   'Acknowledged Is Durable',
   'Promised Is Durable',
   'Synced Is Recovered',
-  'Database Behind The Log',
-  'Database Is A Replay',
-  'Changesets Are Whole',
-  'State Is A Replay',
+  'Database Never Ahead Of Log',
+  'Database Matches Replay',
+  'Changesets Are Atomic',
+  'State Matches Replay',
   'Applied Never Changes',
   'Only Committed Is Applied',
-  'Forgotten Is Durable',
+  'Compacted Is Durable',
   'Flushed Is Visible',
-  'A Node Lives On',
-  'Boot Needs No Hand',
-  'Damage Is Refused',
+  'No Unexpected Exit',
+  'Boots Unattended',
+  'Corruption Is Rejected',
   'Progress',
 ] as const;
 export type NodeInvariant = (typeof NODE_INVARIANTS)[number];
 
 export interface SceneOptions {
   readonly seed: number;
-  /** Milliseconds of simulated time before everything is healed. */
+  /** Milliseconds of simulated time before all faults are healed. */
   readonly milliseconds: number;
   readonly trace?: (line: string) => void;
 }
 
-/** Time, chance, the books and the verdict: what every part of the simulation of one node shares. */
+/** The state shared by all parts of the single-node simulation: time, randomness, counters and the result. */
 export class Scene {
   readonly time = new VirtualTime();
   readonly chance: Chance;
   readonly counts: NodeCounts = noNodeCounts();
   readonly crashes: CrashCounts = noCrashes();
   readonly plan = new CrashPlan();
-  /** The first one. It is not thrown: the code under test would take it for an error of its disk or its database. */
+  /** The first violation. It is not thrown, because the code under test would treat it as a disk or database error. */
   violation: { readonly invariant: NodeInvariant; readonly detail: string } | undefined;
   private fingerprint = 0;
 
@@ -57,7 +57,7 @@ export class Scene {
     this.options.trace?.(`${String(this.time.now).padStart(7)} ms  ${what}`);
   }
 
-  /** Two runs are the same run when their marks are. */
+  /** Mixes a value into the fingerprint. Identical runs have the same fingerprint. */
   mark(value: number): void {
     this.fingerprint = (Math.imul(this.fingerprint ^ value, 0x9e3779b1) + this.time.now) | 0;
   }

@@ -5,10 +5,10 @@ import { GROUP } from './leader';
 export const IDENTITY = { clusterId: 'simulated', nodeId: 'n', incarnation: '1' };
 export const LOG_DIRECTORY = '/log';
 
-/** What the node's log begins with. */
+/** The initial configuration in the node's log. */
 export const BEGINNING = { alone: configuration(['n#1']), group: GROUP };
 
-/** Limits so small that each of them is met. */
+/** Limits small enough that each one is reached. */
 export const LOG = { segmentBytes: 8192, frameBytes: 4096 };
 export const LIMITS = { ...LOG, keptEntries: 20, keptBytes: 6_000, maxWriteBytes: 3_000, stopMs: 500 };
 export const TIMING = { heartbeatMs: 50, electionMs: 500 };

@@ -6,7 +6,7 @@ import { failureText, NodeTotals, report } from './report';
 import type { NodeOutcome } from './simulation';
 import { simulate } from './simulation';
 
-/** Run by `npm run sim:node`; see `arguments.ts` for what it takes. */
+/** The entry point of `npm run sim:node`. See `arguments.ts` for the options. */
 async function main(): Promise<void> {
   const given = understood(readArguments, USAGE);
   if (given === undefined) return;

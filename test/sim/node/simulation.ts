@@ -31,10 +31,10 @@ export interface NodeOutcome {
   readonly failure: { readonly invariant: string; readonly detail: string } | null;
 }
 
-/** What a healed node may take to hold everything, in its database as well. */
+/** How long the node has to catch up, including its database, after the faults stop. */
 const HEALING_MS = 20_000;
 
-/** One node through many lives. Everything follows from the options. */
+/** Runs one node through many crashes and restarts. The result depends only on the options. */
 export async function simulate(options: SceneOptions): Promise<NodeOutcome> {
   const scene = new Scene(options);
   const parent = existsSync('/dev/shm') ? '/dev/shm' : tmpdir();
@@ -116,7 +116,7 @@ async function live(scene: Scene, dataSource: DataSource, directory: string): Pr
 
 let known: Promise<DataSource> | undefined;
 
-/** Made once: what the tables look like. */
+/** The table metadata, built once. */
 function layouts(): Promise<DataSource> {
   return (known ??= (async () => {
     const nowhere = { url: 'postgres://nowhere/none', poolMax: 1, connectTimeoutMs: 1, statementTimeoutMs: 1 };

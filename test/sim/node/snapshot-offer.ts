@@ -12,13 +12,16 @@ export interface OfferedSnapshot {
   readonly id: string;
   readonly index: number;
   readonly current: Buffer;
-  /** What the core's message carries. */
+  /** The payload of the Raft snapshot message. */
   readonly data: Buffer;
 }
 
 const nothing = new Uint8Array(0);
 
-/** The snapshot that the leader has for the node: its files as another node's would be, from the committed entries. */
+/**
+ * The snapshot that the leader offers to the node. It is built from the committed entries, in the same file format as a
+ * real node's.
+ */
 export class SnapshotOffer {
   current: OfferedSnapshot | undefined;
   private count = 0;

@@ -1,4 +1,4 @@
-/** Every step that leaves something behind: what a node does to its disk and to its database. */
+/** Every step at which a node writes to its disk or its database. */
 export const STEPS = [
   'log write',
   'log sync',
@@ -27,13 +27,13 @@ export const STEPS = [
 ] as const;
 export type Step = (typeof STEPS)[number];
 
-/** The steps of an installation, from its mark to its end. */
+/** The steps of a snapshot install, from its start marker to its end marker. */
 export const INSTALL_STEPS: readonly Step[] = STEPS.filter((step) => /^(mark|install)/.test(step));
 
 export const SIDES = ['before', 'after'] as const;
 export type Side = (typeof SIDES)[number];
 
-/** What dies: the process alone, the computer with all that runs on it, or the database under the living process. */
+/** What crashes: only the process, the whole machine, or the database while the process keeps running. */
 export const DEATHS = ['kill', 'power-loss', 'database-crash'] as const;
 export type Death = (typeof DEATHS)[number];
 
@@ -43,7 +43,7 @@ interface CrashPoint {
   readonly death: Death;
 }
 
-/** The next crash: at which step, on which side of it, and what dies. */
+/** The next crash: the step, whether before or after it, and what crashes. */
 export class CrashPlan {
   private point: CrashPoint | undefined;
 
@@ -51,7 +51,7 @@ export class CrashPlan {
     this.point = point;
   }
 
-  /** The death that is due here; each is met once. */
+  /** Returns the crash planned for this point, if any. Each crash fires once. */
   meet(step: Step, side: Side): Death | undefined {
     const { point } = this;
     if (point?.step !== step || point.side !== side) return undefined;

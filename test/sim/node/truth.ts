@@ -16,7 +16,7 @@ interface Step {
 
 type Rows = Map<string, Map<string, object>>;
 
-/** The committed entries, and what a state machine makes of them that was never interrupted. */
+/** The committed entries, and the state that an uninterrupted state machine derives from them. */
 export class Truth {
   readonly tables: CommandRegistry['tables'];
   private readonly machine: StateMachine;
@@ -67,7 +67,7 @@ export class Truth {
     return rows;
   }
 
-  /** The first difference between what the database holds and a replay up to where it says it stands. */
+  /** Returns the first difference between the database and a replay up to its applied index. */
   differenceOf(tables: Tables, count: (rows: number) => void): string | undefined {
     const meta = tables.of('raft_meta').get('1');
     const index = Number(meta?.applied_index ?? 0);
@@ -90,7 +90,7 @@ export class Truth {
   private metaFault(meta: StoredRow, index: number): string | undefined {
     const step = this.at(index);
     if (index === 0) return undefined;
-    if (step === undefined) return `the database stands at ${index}, and only ${this.lastIndex} entries are committed`;
+    if (step === undefined) return `the database is at ${index}, but only ${this.lastIndex} entries are committed`;
     const { position, membership } = step;
     const expected = {
       applied_term: String(position.term),

@@ -1,18 +1,18 @@
 import type { Clock } from '../../../libs/raft-node/src/clock';
 import { EventQueue } from '../event-queue';
 
-/** Milliseconds since the epoch at which a simulation begins. */
+/** The start time of a simulation, in milliseconds since the epoch. */
 const BEGINNING = Date.UTC(2026, 0, 1);
 
 /**
- * Time that passes from event to event. The code under test is asynchronous: between two events the event loop of the
- * process is run until nothing is left in it, neither turns nor file operations, so that the same seed gives the same run.
+ * Simulated time that jumps from event to event. The code under test is asynchronous, so the event loop is drained of
+ * immediates and file operations between events. That keeps runs deterministic.
  */
 export class VirtualTime {
   now = 1_000;
   events = 0;
   private readonly queue = new EventQueue();
-  /** The last event did something. */
+  /** Whether the last event ran, rather than being cancelled. */
   private stirred = false;
 
   later(ms: number, work: () => void): () => void {
@@ -29,7 +29,7 @@ export class VirtualTime {
     return BEGINNING + this.now;
   }
 
-  /** A process's clock: what it had planned is gone with the process. */
+  /** A clock for one process. Its timers are dropped when the process dies. */
   clockOf(life: { readonly isOver: boolean }): Clock {
     return {
       wall: () => this.wall,
@@ -38,7 +38,7 @@ export class VirtualTime {
     };
   }
 
-  /** Runs events until the condition holds or the time is over. Answers whether it came to hold. */
+  /** Runs events until the condition holds or the time is up. Returns whether the condition was met. */
   async until(end: number, condition: () => boolean): Promise<boolean> {
     await quiet();
     while (!condition()) {
@@ -59,7 +59,7 @@ export class VirtualTime {
   }
 }
 
-/** Promises settle within a turn; what may still come are turns that were asked for, and files. */
+/** Drains the event loop. Promises settle within one iteration, but immediates and file operations may take more. */
 async function quiet(): Promise<void> {
   do await new Promise((resolve) => setImmediate(resolve));
   while (process.getActiveResourcesInfo().some((name) => working.has(name)));

@@ -20,7 +20,7 @@ export interface WorkParts {
 
 const peer = { clusterId: IDENTITY.clusterId, raftAddress: '', apiAddress: '', version: '', clusterVersion: 1 };
 
-/** What the node is there for: commands, messages of the group, and readers that wait for the database. */
+/** The node's workload: commands, messages from the group, and readers waiting for the database. */
 export class Work {
   private isStopped = false;
   private acknowledged = 0;
@@ -29,7 +29,7 @@ export class Work {
     this.go();
   }
 
-  /** No more harm, no more work: what is committed has to come to rest in the database. */
+  /** Stops the workload. Everything committed must then become durable in the database. */
   stop(): void {
     this.isStopped = true;
     this.parts.leader?.commitAll();
@@ -52,8 +52,9 @@ export class Work {
     const { computer, truth } = this.parts;
     const { node, server } = computer;
     return (
-      `${truth.lastIndex} entries are committed, ${this.acknowledged} acknowledged; the node has applied ` +
-      `${node?.state.appliedIndex}, its database has ${server.appliedIndex}, safe are ${server.safeIndex}`
+      `${truth.lastIndex} entries are committed and ${this.acknowledged} acknowledged; the node has applied ` +
+      `${node?.state.appliedIndex}, and its database is at ${server.appliedIndex}, durable up to ` +
+      `${server.safeIndex}`
     );
   }
 

@@ -79,15 +79,18 @@ describe('a JSON file', () => {
   it.each([
     ['{"format": 1, // ours\n"configs": {}}', 'Comments are not JSON: remove them, at line 1, column 15 (offset 14).'],
     ['{"format": 1\n "configs": {}}', 'A comma is missing before the next value, at line 2, column 2 (offset 14).'],
-    ['{"configs": {"a": {"x": 1}\n', /^The text ends where ',' or '}' is expected, as if it was cut off, at line 2/],
+    [
+      '{"configs": {"a": {"x": 1}\n',
+      /^The text seems to be truncated: it ends where ',' or '}' is expected, at line 2/,
+    ],
     ['{"configs": {"a": "x\n', /^A line break in a string .* at line 1, column 21/],
-    ['{"configs": {}} {}', /^There is a second value behind the first/],
-    ['{"configs": {"a": 1,}}', /^There is a comma before }: remove it/],
+    ['{"configs": {}} {}', /^Found a second value after the first/],
+    ['{"configs": {"a": 1,}}', /^Trailing comma before }: remove it/],
     [
       'key,port\ncheckout,8080\n',
       'Expected a config file in JSON (starting with {) or YAML, but found "k", at line 1, column 1 (offset 0).',
     ],
-    ['{configs: 1}', /^A member name needs double quotes, at line 1, column 2/],
+    ['{configs: 1}', /^Field names need double quotes, at line 1, column 2/],
   ])('reports the syntax error in %j', async (text, says) =>
     expect(await mistakeIn(text)).toEqual(typeof says === 'string' ? says : expect.stringMatching(says)),
   );
@@ -159,19 +162,16 @@ describe('a YAML file', () => {
 
   it.each([
     ['format: 1\n...\nformat: 1\n', /^Only one YAML document is allowed, but another one starts, at line 3\.$/],
-    ['configs:\n  a: {x: [1]\n  b: 2\n', /^A { or \[ before this is not closed, at line 3, column 1\.$/],
-    ['configs:\n  a: "x\n  b: 2\n', /^A text in quotes before this has no end, at line 3, column 1\.$/],
+    ['configs:\n  a: {x: [1]\n  b: 2\n', /^An earlier { or \[ is not closed, at line 3, column 1\.$/],
+    ['configs:\n  a: "x\n  b: 2\n', /^An earlier quoted string is not closed, at line 3, column 1\.$/],
     ['configs:\n  a: {\n  }, b: yes\n', /, at line 3, column 4\.$/],
-    [
-      'format: 1\nconfigs:\n  a:\n    content: yes\n',
-      /^yes is true to some readers of YAML .* at line 4, column 14\.$/,
-    ],
+    ['format: 1\nconfigs:\n  a:\n    content: yes\n', /^yes is true in some YAML parsers .* at line 4, column 14\.$/],
     ['format: 1\nconfigs:\n  a: {\n  b: 1\n', /at line \d/],
     ['format: 1\n---\nformat: 1\n', /^Only one YAML document is allowed, but another one starts, at line 2\.$/],
     ['configs:\n- a\n', /^Expected a mapping such as name: value, at line 2\.$/],
     ['format: 1project: shop', /curl -d/],
-    ['format:\u00a01\n', /^Here is U\+00A0, a special space: .* at line 1, column 1\.$/],
-    ['format: 1\nconfigs:\n  a: “x”\n', /^Typographic quotes are a part of the text .* at line 3, column \d+\.$/],
+    ['format:\u00a01\n', /^Found the special space U\+00A0: .* at line 1, column 1\.$/],
+    ['format: 1\nconfigs:\n  a: “x”\n', /^Typographic quotes are part of the string .* at line 3, column \d+\.$/],
     ['format: 1\n<<<<<<< HEAD\n', /^Unresolved merge conflict marker: .* at line 2\.$/],
     ['configs:\n  a:\n    x: 1\n=======\n    x: 2\n>>>>>>> b\n', /^Unresolved merge conflict marker.* at line 4\.$/],
     ['configs:\n\ta: 1\n', /^YAML must be indented with spaces, but found a tab, at line 2/],
@@ -193,9 +193,7 @@ describe('YAML anchors', () => {
 
   it('are retained up to a size limit, which the error reports', async () => {
     const text = `configs:\n${configs(18, 1_000_000)}  last: [*a0, *a17]\n`;
-    expect(await mistakeIn(text, '', 100_000)).toMatch(
-      /^The values of all anchors above are too long to remember &a17: .* line 20/,
-    );
+    expect(await mistakeIn(text, '', 100_000)).toMatch(/^The anchors above are too large to keep &a17: .* line 20/);
   });
 });
 

@@ -1,11 +1,14 @@
 const headerBytes = 20;
 const lengthBytes = 4;
 
-/** The elements of a one-dimensional array, as the persister sends it: texts in PostgreSQL's binary form, all else as text. */
+/**
+ * Parses a one-dimensional array as the persister sends it: text arrays in PostgreSQL's binary format, all others in
+ * text format.
+ */
 export function elementsOf(array: Buffer | string): (string | null)[] {
   if (typeof array !== 'string') return textsIn(array);
   const elements = array.slice(1, -1);
-  if (/["\\{]/.test(elements)) throw new Error(`the simulated database does not understand the array ${array}`);
+  if (/["\\{]/.test(elements)) throw new Error(`the simulated database cannot parse the array ${array}`);
   return elements === '' ? [] : elements.split(',').map((element) => (element === 'NULL' ? null : element));
 }
 
@@ -18,6 +21,6 @@ function textsIn(array: Buffer): (string | null)[] {
     elements.push(length < 0 ? null : array.toString('utf8', begin, at));
   }
   if (elements.length !== array.readInt32BE(headerBytes - 2 * lengthBytes))
-    throw new Error('an array has another size than it says');
+    throw new Error('the array length does not match its header');
   return elements;
 }

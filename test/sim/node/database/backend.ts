@@ -16,19 +16,19 @@ export interface Sent {
   reject(error: Error): void;
 }
 
-/** The client at the other end. */
+/** The client side of the connection. */
 export interface Listener {
   lost(error: Error): void;
 }
 
-/** What becomes of the work of a connection that was lost. */
+/** What happens to the pending work of a lost connection. */
 export type Fate = 'rolled back' | 'lingers' | 'finished';
 
 const notThere = { rows: [], rowCount: 0 };
 
-/** The server's side of one connection: statements one after the other, in transactions. */
+/** The server side of one connection. Executes statements sequentially, in transactions. */
 export class Backend {
-  /** Somebody is still there who waits for answers. */
+  /** Whether the client is still connected. */
   isHeard = true;
   private queue: Sent[] = [];
   private isBusy = false;
@@ -47,13 +47,13 @@ export class Backend {
     this.next();
   }
 
-  /** The server died. */
+  /** Called when the server crashes. */
   vanish(): void {
     this.isGone = true;
     this.hangUp(new Error('Connection terminated unexpectedly'));
   }
 
-  /** The connection is cut on its way. What was sent is here; what is answered arrives nowhere. */
+  /** Drops the connection. Statements already sent have reached the server, but their responses are lost. */
   cut(fate: Fate, error: Error): void {
     const { scene, chance } = this.server.parts;
     this.hangUp(error);
@@ -117,7 +117,7 @@ export class Backend {
     this.next();
   }
 
-  /** What nobody waits for may take so long that the next process is there already. */
+  /** Delays the work of a disconnected client, possibly until the next process has started. */
   private isPutOff(sent: Sent): boolean {
     const { scene, chance } = this.server.parts;
     if (this.isHeard || this.isLate) return false;

@@ -2,14 +2,14 @@ import type { DataSource } from 'typeorm';
 import type { Backend, Fate, Listener, Reply, Sent } from './backend';
 import type { SimulatedServer } from './server';
 
-/** The process that has the connection. */
+/** The process that owns the connection. */
 export interface Life {
   readonly isOver: boolean;
 }
 
 type Ear = (error: Error) => void;
 
-/** What a node's database sessions are made of: the part of the driver's client that they use. */
+/** A fake of the subset of the driver's client that a node's database sessions use. */
 class SimulatedClient implements Listener {
   private backend: Backend | undefined;
   private readonly ears: Ear[] = [];
@@ -76,12 +76,12 @@ function unreachable(isStarting: boolean): Error {
     : Object.assign(new Error('connect ECONNREFUSED'), { code: 'ECONNREFUSED' });
 }
 
-/** What the server makes of a connection that is cut in the middle of its work. */
+/** Picks what the server does with a connection that drops in the middle of its work. */
 export function fateBy({ parts: { chance } }: SimulatedServer): Fate {
   return chance.pick(['rolled back', 'lingers', 'finished'])!;
 }
 
-/** The data source of one life of a process: the layouts of the real one, and the connections of the simulated server. */
+/** The data source for one run of the process: real table metadata with connections to the simulated server. */
 export function dataSourceOf(layouts: DataSource, server: SimulatedServer, life: Life): DataSource {
   const Client = class {
     constructor({ application_name: application }: { readonly application_name: string }) {

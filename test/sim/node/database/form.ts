@@ -6,7 +6,7 @@ export interface Answer {
   readonly rowCount: number;
 }
 
-/** A statement that the server refuses, as the driver tells it. */
+/** A server error, in the shape that the driver reports it. */
 export class Refusal extends Error {
   readonly severity = 'ERROR';
 
@@ -27,7 +27,7 @@ export interface Form {
 
 export const counted = (rowCount: number): Answer => ({ rows: [], rowCount });
 
-/** A row as the driver gives it, its columns named as the statement says. */
+/** Converts a stored row to a driver row, using the statement's column aliases. */
 export function selected(layout: TableLayout, list: string): (row: StoredRow) => Record<string, unknown> {
   const columns = [...list.matchAll(/"(\w+)" AS "(\w+)"/g)].map(([, name, property]) => {
     const type = layout.columns.find((column) => column.name === name)?.type;

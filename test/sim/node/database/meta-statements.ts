@@ -8,7 +8,9 @@ const key = '1';
 const found = (transaction: Transaction): StoredRow | undefined => transaction.get(table, key);
 const textOf = (value: unknown): string | null => (value === null ? null : String(value));
 
-/** Takes the lock of the one row, and looks only then: what waited for a lock sees what the other has left. */
+/**
+ * These statements lock the row before reading it, so one that waited for the lock sees the other transaction's result.
+ */
 export const locksMeta = (text: string): boolean => /^UPDATE raft_meta|FROM raft_meta .*FOR UPDATE$/.test(text);
 
 const move: Form = {

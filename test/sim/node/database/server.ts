@@ -11,25 +11,25 @@ export interface ServerParts {
   readonly scene: Scene;
   readonly chance: Chance;
   readonly schema: Schema;
-  /** A crash point was met. */
+  /** Called when a crash point is reached. */
   readonly die: (death: Death, step: Step) => void;
-  /** Others see this commit now. */
+  /** Called when a commit becomes visible. */
   readonly onCommit: (application: string) => void;
 }
 
 /**
- * A database server as a node meets it: commits are durable when they were synchronous or a synchronous one follows; a
- * crash takes any suffix of the others. A connection that is lost may leave its transaction behind for a while.
+ * A simulated database server. A commit is durable once it, or a later commit, is synchronous. A crash drops any suffix
+ * of the other commits. A lost connection may leave its transaction open for a while.
  */
 export class SimulatedServer {
   visible: Tables;
   readonly statements: Statements;
   isDown = false;
-  /** It answers nobody before this moment. */
+  /** The server does not respond until this time. */
   hangsUntil = 0;
-  /** What the next statements are refused with. */
+  /** Error codes to fail the next statements with. */
   refusals: string[] = [];
-  /** Commits that a crash may still take, the oldest first. */
+  /** Commits that a crash could still lose, oldest first. */
   private unsafe: (readonly StoredChange[])[] = [];
   private safe = 0;
   private backends = new Set<Backend>();
@@ -44,13 +44,13 @@ export class SimulatedServer {
     this.statements = new Statements(parts.schema);
   }
 
-  /** Where the database stands for everybody who asks now; undefined as long as it is nobody's. */
+  /** The applied index that readers currently see. Undefined until a node has initialized the database. */
   get appliedIndex(): number | undefined {
     const row = this.visible.of('raft_meta').get('1');
     return row && Number(row.applied_index);
   }
 
-  /** Where it stands whatever happens. */
+  /** The applied index that would survive any crash. */
   get safeIndex(): number {
     return this.safe;
   }
@@ -80,7 +80,7 @@ export class SimulatedServer {
     this.parts.onCommit(application);
   }
 
-  /** The server dies with everything that was under way, and comes back with what was safe and some of the rest. */
+  /** Crashes the server. It restarts with the durable commits and some of the others. */
   crash(downMs: number): void {
     this.losePower();
     this.isDown = true;
@@ -109,7 +109,7 @@ export class SimulatedServer {
     this.unlock(backend);
   }
 
-  /** False when another transaction holds the row; then `run` is called when it is free. */
+  /** Returns false if another transaction holds the row lock. In that case, `run` is called once the lock is free. */
   lock(backend: Backend, run: () => void): boolean {
     if (this.holder !== undefined && this.holder !== backend) {
       this.waiting.push({ backend, run });
@@ -126,7 +126,7 @@ export class SimulatedServer {
     next?.run();
   }
 
-  /** Crash points lie on both sides of each step. */
+  /** There is a crash point before and after each step. */
   reachCrashPoint(step: Step | undefined, side: Side): void {
     const death = step && this.parts.scene.plan.meet(step, side);
     if (step === undefined || death === undefined) return;

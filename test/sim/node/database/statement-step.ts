@@ -1,7 +1,10 @@
 import type { Step } from '../steps';
 import type { Transaction } from './tables';
 
-/** Which step of the node's work a statement is; undefined for what leaves nothing behind and prepares nothing. */
+/**
+ * Maps a statement to a step of the node's work. Returns undefined for statements that neither write nor prepare a
+ * write.
+ */
 export function stepOf(application: string, text: string, transaction: Transaction | undefined): Step | undefined {
   if (application.endsWith('persister')) return batchStep(text, transaction);
   if (application.endsWith('install')) return installStep(text);

@@ -113,7 +113,7 @@ const close: Form = { pattern: /^CLOSE rows$/, compile: () => () => counted(0) }
 
 const forms: readonly Form[] = [...metaStatements, insert, remove, trim, clear, peek, declare, fetch, close];
 
-/** Understands the statements that a node sends to its database, and no others. */
+/** Implements only the statements that a node sends to its database. */
 export class Statements {
   private readonly compiled = new Map<string, Execute>();
 
@@ -130,6 +130,6 @@ export class Statements {
       const match = form.pattern.exec(text);
       if (match) return form.compile(match, this.schema);
     }
-    throw new Error(`the simulated database does not understand: ${text}`);
+    throw new Error(`the simulated database does not support: ${text}`);
   }
 }

@@ -4,7 +4,7 @@ import type { TableDefinition } from '../../../../apps/server/src/consensus/stat
 import type { TableLayout } from '../../../../apps/server/src/database/table-layout';
 import { layoutOf } from '../../../../apps/server/src/database/table-layout';
 
-/** A row as the server keeps it: each column as text, or null. */
+/** A stored row. Each column is text or null. */
 export type StoredRow = Readonly<Record<string, string | null>>;
 
 /** The layouts of all tables, by name. */
@@ -18,7 +18,7 @@ export function schemaOf(dataSource: DataSource, tables: readonly TableDefinitio
 export const keyOfRow = (layout: TableLayout, row: StoredRow): string =>
   layout.key.map(({ name }) => row[name]).join('\0');
 
-/** One row before and after. */
+/** A row before and after a change. */
 export interface StoredChange {
   readonly table: string;
   readonly key: string;
@@ -26,7 +26,7 @@ export interface StoredChange {
   readonly after: StoredRow | undefined;
 }
 
-/** What a server holds, and how to go back from a commit. */
+/** The server's data, with support for undoing a commit. */
 export class Tables {
   private constructor(private readonly rows: ReadonlyMap<string, Map<string, StoredRow>>) {}
 
@@ -58,12 +58,12 @@ export class Tables {
   }
 }
 
-/** What one transaction sees: the tables, with its own changes on top. */
+/** A transaction's view: the tables with its own changes on top. */
 export class Transaction {
   private readonly changed = new Map<string, Map<string, StoredRow | undefined>>();
-  /** Nothing but the row of `raft_meta`, and that as it was. */
+  /** The transaction only rewrote the `raft_meta` row, without changing it. */
   isTouchOnly = false;
-  /** Set by the first statement that failed: what follows fails too, and COMMIT rolls back. */
+  /** Set when a statement fails. Later statements fail too, and COMMIT rolls back. */
   hasFailed = false;
   cursor: { rows: Record<string, unknown>[]; at: number } | undefined;
 
