@@ -107,11 +107,11 @@ describeConsole('the web console', () => {
     expect(await field(other, 'Port').inputValue()).toBe('2222');
     await other.getByRole('button', { name: 'Merge the newer version first' }).click();
     expect(await other.evaluate('document.activeElement?.textContent')).toBe('Merge');
-    await other.getByRole('button', { name: 'Merge' }).click();
+    await other.getByRole('button', { name: 'Merge', exact: true }).click();
     await other.getByRole('radio', { name: 'Yours: 2222' }).waitFor();
     expect(await user.hindrances(other)).toEqual([]);
     await other.getByRole('radio', { name: 'Yours: 2222' }).check();
-    await other.getByRole('dialog').getByRole('button', { name: 'Merge' }).click();
+    await other.getByRole('dialog').getByRole('button', { name: 'Merge', exact: true }).click();
     await publish(other);
     expect(await stored()).toBe(`{${exact},"port":2222,"host":"other"}`);
     await other.close();

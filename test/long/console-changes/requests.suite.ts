@@ -104,10 +104,10 @@ describeConsole('a change request in the console', () => {
     await emergency.getByText('Checkout is down.').waitFor();
     await page.getByRole('button', { name: 'Update to latest' }).click();
     await page.getByText('Version 2 was published').waitFor();
-    await page.getByRole('button', { name: 'Merge' }).click();
+    await page.getByRole('button', { name: 'Merge', exact: true }).click();
     const dialog = page.getByRole('dialog');
     await dialog.getByRole('radio', { name: /^Yours: 8081/ }).check();
-    await dialog.getByRole('button', { name: 'Merge' }).click();
+    await dialog.getByRole('button', { name: 'Merge', exact: true }).click();
     await page.getByRole('button', { name: 'Save', disabled: false }).click();
     await page.getByText('port 9000 → 8081').waitFor();
     expect(await page.getByRole('listitem').filter({ hasText: 'host' }).count()).toBe(0);

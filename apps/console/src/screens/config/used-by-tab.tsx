@@ -13,7 +13,7 @@ export function UsedByTab({ current }: { current: Shapes['ConfigDto'] }) {
     <Awaited answer={answer}>
       {({ items, unreachableNodes }) =>
         items.length === 0 ? (
-          <Empty icon="cluster" title="No connected services">
+          <Empty icon="cluster" title="No services connected">
             Services that use the SDK or cg agent appear here, with the version they are running. Services that call the
             API directly are not tracked.
           </Empty>
