@@ -47,7 +47,7 @@ describe('If-Match with a current ETag that a proxy has made weak', () => {
       const { expectedVersion: _left, ...change } = body as { expectedVersion?: number };
       const send = (ifMatch: string) => world.asAdmin(method, path).set('If-Match', ifMatch).send(change);
       const { detail } = problemIn(await send(`W/${etag}`), 412, 'version-conflict');
-      expect([path, detail]).toEqual([path, expect.stringContaining('weakened')]);
+      expect([path, detail]).toEqual([path, expect.stringContaining('current but weak')]);
       expect(String(detail).includes('expectedVersion')).toBe(/configs|schemas/.test(path));
       if (method !== 'delete') expect((await send(etag)).status).toBe(200);
     }

@@ -122,7 +122,7 @@ describe('a deleted schema', () => {
 
     const restore = (body: object) => world.asAdmin('post', `${path}/restore`).send(body);
     const { body: next } = await world.asAdmin('post', '/v1/schemas').send({ name, content }).expect(201);
-    expect(problemIn(await restore({}), 409, 'name-taken').detail).toContain('give "name"');
+    expect(problemIn(await restore({}), 409, 'name-taken').detail).toContain('Set "name"');
     expect(problemIn(await restore({ name: unique('old') }), 409, 'schema-id-taken').detail).toContain(next.id);
     await world.asAdmin('put', `/v1/schemas/${next.id}`).send({ content: {}, expectedVersion: 1 }).expect(200);
     const old = unique('old');
@@ -176,7 +176,7 @@ describe('a deleted user', () => {
 
     await world.aUser({ email });
     const restore = (body: object) => world.asAdmin('post', `${path}/restore`).send(body);
-    expect(problemIn(await restore({}), 409, 'email-taken').detail).toContain('give "email"');
+    expect(problemIn(await restore({}), 409, 'email-taken').detail).toContain('Set "email"');
     const { body: next } = await world.asAdmin('get', `/v1/users?q=${email}`).expect(200);
     await world.asAdmin('delete', `/v1/users/${next.items[0].id}`).expect(204);
     const { body: restored } = await restore({}).expect(200);

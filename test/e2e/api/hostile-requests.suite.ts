@@ -73,7 +73,7 @@ describe('an error', () => {
     const { errors = [] } = await refuse(1_000);
     expect(errors).toHaveLength(101);
     expect(errors[100]?.message).toMatch(/^and 90\d more$/);
-    expect((await refuse(50_000)).detail).toContain('has 50000 members');
+    expect((await refuse(50_000)).detail).toContain('has 50000 fields');
   });
 });
 

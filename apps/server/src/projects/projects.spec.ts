@@ -147,7 +147,7 @@ describe('an API key', () => {
 
   it('can be expired only by the system', () => {
     expect(() => aMachineWithMembers().attempt(expireApiKeys, { projectId: 'shop' }, asRoot)).toThrow(
-      'the node itself',
+      'on behalf of a user',
     );
   });
 });
