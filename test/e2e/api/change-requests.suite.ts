@@ -129,7 +129,9 @@ describe('a protected project', () => {
     await leaves(editor);
     const [problem, approvals] = ['Its author may not change this any more.', [{ id: world.admin.userId }]];
     expect((await requests.get(id)).body).toMatchObject({ problem, approvals, actions: ['reject', 'withdraw'] });
-    expect(problemIn(await requests.decide(id, 'publish', world.admin), 409, 'request-not-ready').detail).toBe(problem);
+    expect(problemIn(await requests.decide(id, 'publish', world.admin), 409, 'request-not-ready').detail).toBe(
+      'The author no longer has the roles to make this change.',
+    );
   });
 
   it('keeps the approvals when updating a change request that is not outdated', async () => {
