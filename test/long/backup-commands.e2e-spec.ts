@@ -84,7 +84,7 @@ describe('the backup and restore commands', () => {
       () => ['--url', source.url],
       { ...credentials, ADMIN_PASSWORD: 'another one' },
       1,
-      /401.* as admin@.* in ADMIN_PASSWORD/,
+      /401.* as admin@.* from ADMIN_PASSWORD/,
     ],
     ['a URL without a scheme', () => ['--url', 'localhost:8080'], credentials, 2, /Expected an http:/],
     [
