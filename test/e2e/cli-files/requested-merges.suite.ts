@@ -169,7 +169,7 @@ describe('a merge that opens a change request', () => {
     expect(left?.authors.map(({ name }) => name)).toContain(bob.email);
     expect(await hands.cg('approve', left?.id ?? '', '--yes')).toMatchObject({
       code: 2,
-      err: like(/^Nobody approves/),
+      err: like(/^You cannot approve your own change request/),
     });
   });
 

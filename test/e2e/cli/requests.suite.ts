@@ -77,13 +77,19 @@ describe('a protected project', () => {
       /\n {2}More room\.\n {2}open: One more approval is needed\.\n~ web\n {4}\/port 1 → 2\n$/s,
     );
 
-    expect(await ada.cg('approve', id, '--yes')).toMatchObject({ code: 2, err: like(/^Nobody approves their own/) });
+    expect(await ada.cg('approve', id, '--yes')).toMatchObject({
+      code: 2,
+      err: like(/^You cannot approve your own change request/),
+    });
     expect(await bob.cg('approve', id)).toMatchObject({
       code: 2,
       out: shown.out,
       err: 'Add --yes to approve this change request.\n',
     });
-    expect(await ada.cg('publish', id)).toMatchObject({ code: 2, err: like(/^It has 0 of 1 approvals\./) });
+    expect(await ada.cg('publish', id)).toMatchObject({
+      code: 2,
+      err: like(/^The change request has 0 of 1 required approvals\./),
+    });
     expect(await bob.cg('approve', id, '--yes')).toMatchObject({
       code: 0,
       err: `Approved. To publish it, run: cg publish ${id}\n`,
@@ -201,7 +207,7 @@ describe('a protected project', () => {
     expect(JSON.parse(stronger.out)).toEqual({ approvals: 2, undoHours: 24, emergency: 'nobody' });
     expect(await ada.cg('set', 'web#/port', '2', '--emergency', 'why')).toMatchObject({
       code: 2,
-      err: like(/ever\.$/m),
+      err: like(/^This project does not allow emergency changes\./),
     });
     expect(await ada.cg('protect', project.name, '--lift')).toMatchObject({ code: 2 });
     const again = `cg protect ${project.name} --approvals 2`;

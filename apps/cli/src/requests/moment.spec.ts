@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { itUnless } from '../../../../test/support/lacking';
+import { describeMoment, momentFrom, pastMomentFrom } from './moment';
 
 /** Runs the calls in a process with this `TZ`, on Friday 2026-03-27. Any warnings precede the result of their call. */
 function inZone(TZ: string, calls: readonly (readonly unknown[])[]): readonly string[] {
@@ -8,14 +9,14 @@ function inZone(TZ: string, calls: readonly (readonly unknown[])[]): readonly st
     const moments = require(${JSON.stringify(__filename.replace(/\.spec\.ts$/, '.ts'))});
     const now = new Date('2026-03-27T14:30:20Z');
     const meant = (text, start) =>
-      moments.momentFrom(text, { option: '--at', now, start: start ? new Date(start) : now }).toISOString();
-    const past = (text) => moments.pastMomentFrom(text, { option: '--as-of', now }).toISOString();
+      moments.${momentFrom.name}(text, { option: '--at', now, start: start ? new Date(start) : now }).toISOString();
+    const past = (text) => moments.${pastMomentFrom.name}(text, { option: '--as-of', now }).toISOString();
     let warnings;
     process.stderr.write = (text) => (warnings += text);
     const said = ([name, ...given]) => {
       warnings = '';
       try {
-        const result = { meant, past, describe: moments.describeMoment }[name](...given);
+        const result = { meant, past, describe: moments.${describeMoment.name} }[name](...given);
         return warnings + result;
       } catch (error) { return error.message; }
     };
